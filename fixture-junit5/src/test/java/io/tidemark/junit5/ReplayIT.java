@@ -176,12 +176,11 @@ class ReplayIT {
                         "Suite.hasNoApplication: not replayed: no application of it can be started again",
                         "Suite.sendsNothing: not replayed: it sends no record")
                 .contains("The send to bills comes from ", "Tidemark has replayed 1 of 4 tests")
-                .containsPattern(
-                        "topic bills +at least once \\(1\\) +at least once \\(1\\) +does not apply +at least once")
+                .containsPattern("bills .* at least once \\(1\\) +at least once \\(1\\) +does not apply +at least once")
                 .doesNotContain("Suite.fails", "NOT SEEN");
         assertThat(evidence.resolve(Suite.class.getCanonicalName() + ".billsAnOrder/verdict.md"))
                 .content()
-                .contains("topic bills  at least once (1)")
+                .contains("topic bills  at least once  at least once (1)")
                 .doesNotContain("BROKEN", "DUPLICATED");
         assertThat(Suite.COUNTS.get(0).get(0)).as("runs of the method").isOne();
         assertThat(Suite.COUNTS.get(0).get(1)).as("starts before @AfterEach").isGreaterThan(10);
@@ -280,11 +279,11 @@ class ReplayIT {
     @Tag("long")
     void aTestGetsAndGuardsOnlyItsKindsAndARunCanTryTheOthers() throws IOException {
         InnerRun.of(GuardsCrashes.class).passed(1);
-        assertThat(report()).containsPattern("topic bills +at least once \\(1\\) +not tried +not tried +not tried");
+        assertThat(report()).containsPattern("bills .* at least once \\(1\\) +not tried +not tried +not tried");
 
         System.setProperty(KINDS, "crash,error");
         InnerRun.of(GuardsCrashes.class).passed(1);
-        assertThat(report()).containsPattern("topic bills +at least once \\(2\\) +LOST \\(1\\) +not tried +not tried");
+        assertThat(report()).containsPattern("bills .* at least once \\(2\\) +LOST \\(1\\) +not tried +not tried");
     }
 
     @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills"), @Topic(name = "orders-dlt")})

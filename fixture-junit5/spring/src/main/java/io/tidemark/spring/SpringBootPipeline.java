@@ -218,6 +218,14 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
                 },
                 test.atStart());
         noteMockCalls = setup.watchMocks(started);
+        if (properties.containsKey(ReplayedContext.MARK)) {
+            try {
+                setup.manualStarts.startIn(started);
+            } catch (RuntimeException e) {
+                started.close();
+                throw e;
+            }
+        }
         return started;
     }
 

@@ -59,6 +59,7 @@ final class TestSetup implements SharedRun.Part {
     private final List<PausedContext> paused = new ArrayList<>();
     private final Set<String> mockCalls = new ConcurrentSkipListSet<>();
     private final ClassMetadata metadata;
+    final ManualStarts manualStarts;
     private boolean isAlone;
 
     /** @param shared the names of further beans that the instances take from the test, separated by commas */
@@ -66,6 +67,7 @@ final class TestSetup implements SharedRun.Part {
         this.testClass = testClass;
         this.own = own;
         this.metadata = new ClassMetadata(own);
+        this.manualStarts = new ManualStarts(own);
         this.cluster = cluster;
         this.properties = new TestProperties(own.getEnvironment());
         this.servers = ByName.singletonsOf(own);

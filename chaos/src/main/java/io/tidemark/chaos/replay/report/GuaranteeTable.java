@@ -1,28 +1,28 @@
 package io.tidemark.chaos.replay.report;
 
+import io.tidemark.chaos.judge.exact.Guarantee;
 import io.tidemark.chaos.judge.exact.Target;
 import io.tidemark.requests.FaultKind;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The result of each place under each kind of fault, for one test or for a run.
+ * The result of each place under all faults and under each kind, for one test or for a run.
  *
  * @param entries the mistakes, to whose numbers the cells refer
  */
-record GuaranteeTable(Map<Target, List<Cell>> places, List<ResultEntry> entries) {
+record GuaranteeTable(Map<Target, TestSummary.Row> places, List<ResultEntry> entries) {
     static final List<String> COLUMNS = Stream.concat(
-                    Stream.of("place"), Stream.of(FaultKind.values()).map(FaultKind::text))
+                    Stream.of("place", "overall"), Stream.of(FaultKind.values()).map(FaultKind::text))
             .toList();
 
     static GuaranteeTable of(List<TestSummary.Row> rows, List<ResultEntry> entries) {
-        Map<Target, List<Cell>> places = new TreeMap<>();
-        rows.forEach(row -> places.merge(row.place(), row.cells(), (some, more) -> IntStream.range(0, some.size())
-                .mapToObj(i -> some.get(i).with(more.get(i)))
-                .toList()));
+        Map<Target, TestSummary.Row> places = new TreeMap<>();
+        rows.forEach(row -> places.merge(row.place(), row, TestSummary.Row::with));
         return new GuaranteeTable(places, entries);
     }
 
@@ -32,7 +32,15 @@ record GuaranteeTable(Map<Target, List<Cell>> places, List<ResultEntry> entries)
     }
 
     Cell cell(Target place, FaultKind kind) {
-        return places.getOrDefault(place, List.of()).get(kind.ordinal());
+        return rowOf(place).cells().get(kind.ordinal());
+    }
+
+    Guarantee overall(Target place) {
+        return rowOf(place).guarantee();
+    }
+
+    private TestSummary.Row rowOf(Target place) {
+        return Objects.requireNonNull(places.get(place));
     }
 
     /** Returns for example {@code LOST (1)}, with the number of the first entry that explains it. */
@@ -49,7 +57,7 @@ record GuaranteeTable(Map<Target, List<Cell>> places, List<ResultEntry> entries)
     /** Returns the texts of the heading and of each row; nothing if there is no place. */
     List<List<String>> texts() {
         Stream<List<String>> rows = places.keySet().stream().map(place -> Stream.concat(
-                        Stream.of(place.toString()),
+                        Stream.of(place.toString(), overall(place).text()),
                         Stream.of(FaultKind.values()).map(kind -> text(place, kind)))
                 .toList());
         return places.isEmpty()

@@ -13,7 +13,12 @@ final class ResultHtml {
         StringBuilder rows = new StringBuilder("<table class=\"guarantees\"><tr>");
         GuaranteeTable.COLUMNS.forEach(column -> rows.append(Html.element("th", column)));
         table.places().keySet().forEach(place -> {
-            rows.append("</tr>\n<tr>").append(Html.element("td", "text", place.toString()));
+            rows.append("</tr>\n<tr>")
+                    .append(Html.element("td", "text", place.toString()))
+                    .append(Html.element(
+                            "td",
+                            "overall " + colourOf(table.overall(place)),
+                            table.overall(place).text()));
             for (FaultKind kind : FaultKind.values()) {
                 String colour = table.cell(place, kind)
                         .result()

@@ -51,16 +51,13 @@ record RunSummary(List<TestSummary> tests, List<String> remarks) {
     /** Returns a row for each place, the worst first. */
     List<Worst> table() {
         Comparator<Worst> byGuarantee = Comparator.comparing(one -> one.row().guarantee());
-        // A place that a test has left to the others stays unseen only if none of them has it.
-        Comparator<Worst> weight =
-                Comparator.comparing((Worst one) -> !one.row().isLeftToOthers()).thenComparing(byGuarantee);
         Map<Target, Worst> places = new TreeMap<>();
         for (TestSummary test : tests) {
             test.rows()
                     .forEach(row -> places.merge(
                             row.place(),
                             new Worst(row, test),
-                            (first, later) -> weight.compare(later, first) > 0 ? later : first));
+                            (first, later) -> later.row().outweighs(first.row()) ? later : first));
         }
         return places.values().stream().sorted(byGuarantee.reversed()).toList();
     }

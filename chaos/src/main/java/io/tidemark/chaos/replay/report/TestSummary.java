@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,7 +32,26 @@ record TestSummary(String name, List<Row> rows, Gaps gaps, List<ResultEntry> ent
      * @param isLeftToOthers whether it is not seen only because another test has had its faults
      * @param cells one for each kind of fault, in the order of the constants
      */
-    record Row(Target place, Guarantee guarantee, String fault, boolean isLeftToOthers, List<Cell> cells) {}
+    record Row(Target place, Guarantee guarantee, String fault, boolean isLeftToOthers, List<Cell> cells) {
+        /** Returns true if it is worse. A place that a test has left to the others stays unseen only if none of them has it. */
+        boolean outweighs(Row other) {
+            return isLeftToOthers == other.isLeftToOthers
+                    ? guarantee.compareTo(other.guarantee) > 0
+                    : other.isLeftToOthers;
+        }
+
+        Row with(Row later) {
+            Row worst = later.outweighs(this) ? later : this;
+            return new Row(
+                    place,
+                    worst.guarantee,
+                    worst.fault,
+                    worst.isLeftToOthers,
+                    IntStream.range(0, cells.size())
+                            .mapToObj(i -> cells.get(i).with(later.cells.get(i)))
+                            .toList());
+        }
+    }
 
     /**
      * What a result leaves out or assumes.

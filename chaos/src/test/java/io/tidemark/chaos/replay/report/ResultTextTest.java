@@ -45,9 +45,9 @@ class ResultTextTest {
     void eachPlaceHasAResultUnderEachKindAndTheWorstEntryComesFirst() {
         assertThat(textOf(unawaitedSend())).startsWith("""
                 A.pays: 1 record to orders, 0 faults
-                  place          crash         error         outage           rebalance
-                  table payment  exactly once  exactly once  dead letter (2)  exactly once
-                  topic bills    LOST (1)      LOST (1)      dead letter (2)  at least once (3)
+                  place          overall      crash         error         outage           rebalance
+                  table payment  dead letter  exactly once  exactly once  dead letter (2)  exactly once
+                  topic bills    LOST         LOST (1)      LOST (1)      dead letter (2)  at least once (3)
 
                   1. A record to bills is lost if its COMMIT meets one crash.
                      topic bills LOST: it differs
@@ -118,15 +118,15 @@ class ResultTextTest {
                 .with(Extent.NOT_BEGUN, REBALANCE);
 
         assertThat(textOf(burst))
-                .containsPattern("table payment +exactly once +CHANGED \\(1\\) +does not apply +not tried")
-                .containsPattern("topic bills +exactly once +not finished +does not apply +not tried")
+                .containsPattern("table payment +CHANGED +exactly once +CHANGED \\(1\\) +does not apply +not tried")
+                .containsPattern("topic bills +NOT SEEN +exactly once +not finished +does not apply +not tried")
                 .endsWith("The other faults are NOT SEEN: the time is over.");
     }
 
     @Test
     void whatShowsWithoutAFaultCountsUnderEachKindThatWasChosen() {
         assertThat(textOf(new SampleBurst().unseen(BILLS, "it varies").with(Extent.NOT_CHOSEN, OUTAGE, REBALANCE)))
-                .containsPattern("topic bills +NOT SEEN \\(1\\) +NOT SEEN \\(1\\) +not tried +not tried");
+                .containsPattern("topic bills +NOT SEEN +NOT SEEN \\(1\\) +NOT SEEN \\(1\\) +not tried +not tried");
     }
 
     @Test

@@ -86,9 +86,9 @@ class RunReportTest {
         String table = """
                 Tidemark has replayed 2 of 3 tests
                 1 test got no guarantee: B.hides.
-                  place          crash         error         outage        rebalance
-                  table payment  NOT SEEN (2)  NOT SEEN (2)  NOT SEEN (2)  NOT SEEN (2)
-                  topic bills    LOST (1)      exactly once  exactly once  exactly once
+                  place          overall   crash         error         outage        rebalance
+                  table payment  NOT SEEN  NOT SEEN (2)  NOT SEEN (2)  NOT SEEN (2)  NOT SEEN (2)
+                  topic bills    LOST      LOST (1)      exactly once  exactly once  exactly once
 
                   1. A record to bills is lost if its COMMIT meets one crash. See B.bills.
                   2. Tidemark cannot tell what happens to table payment. See B.hides.
@@ -117,7 +117,7 @@ class RunReportTest {
                                         .with(Extent.NOT_BEGUN, FaultKind.ERROR))))
                 .containsOnlyOnce("A record to bills is lost")
                 .contains("1 test got only a part of the replays: A.two.")
-                .containsPattern("topic bills +LOST \\(1\\) +not finished +exactly once");
+                .containsPattern("topic bills +LOST +LOST \\(1\\) +not finished +exactly once");
     }
 
     @Test
@@ -162,7 +162,7 @@ class RunReportTest {
         SampleBurst differs = burst().leftTo("A.one").unseen(BILLS, "it varies").unseen(PAYMENT, UnseenCauses.NO_FAULT);
         assertThat(closing(report, test("A.three", differs)))
                 .containsPattern("bills +NOT SEEN")
-                .containsPattern("payment +in another test");
+                .containsPattern("payment +NOT SEEN +in another test");
     }
 
     @Test

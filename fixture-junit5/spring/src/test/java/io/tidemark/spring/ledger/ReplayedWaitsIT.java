@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -33,7 +34,9 @@ import org.springframework.context.annotation.Import;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -113,6 +116,27 @@ class ReplayedWaitsIT {
             classes = Acknowledging.class,
             properties = {"spring.kafka.listener.ack-mode=manual", "keeps=true"})
     static class Keeps extends OneOrder {}
+
+    @SpringBootTest(
+            classes = Acknowledging.class,
+            properties = {
+                "spring.kafka.listener.ack-mode=manual",
+                "spring.kafka.listener.auto-startup=false",
+                "keeps=true"
+            })
+    static class StartedByTheTest extends OneOrder {
+        @BeforeEach
+        void startListener(@Autowired KafkaListenerEndpointRegistry listeners) {
+            listeners.getListenerContainers().forEach(MessageListenerContainer::start);
+        }
+    }
+
+    @Test
+    void listenerThatTheTestStartsRunsInEachInstance() {
+        assertThat(failureOf(StartedByTheTest.class, "fault", "crash after MERGE payment"))
+                .contains("1 record to orders, 1 fault")
+                .doesNotContain("not replayed", "LOST");
+    }
 
     @Test
     void recordThatTheNextOneCommitsPastIsLost() {
