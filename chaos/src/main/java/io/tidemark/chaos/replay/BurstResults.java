@@ -2,6 +2,7 @@ package io.tidemark.chaos.replay;
 
 import io.tidemark.chaos.engine.injection.StepFault;
 import io.tidemark.chaos.engine.injection.Trial;
+import io.tidemark.chaos.engine.report.ShortSteps;
 import io.tidemark.chaos.engine.traffic.StepNames;
 import io.tidemark.chaos.judge.exact.Difference;
 import io.tidemark.chaos.judge.exact.Guarantee;
@@ -45,6 +46,7 @@ final class BurstResults {
         Map<FaultKind, Extent> extents = trials.kinds.extents(trials.ofOthers().keySet());
         removeUntrueGaps(guarantees, extents, trials);
         StepNames names = trials.names();
+        ShortSteps shortSteps = new ShortSteps(names.steps());
         Map<Finding, Violation> explained = new HashMap<>();
         guarantees.findings().values().stream()
                 .flatMap(List::stream)
@@ -58,7 +60,7 @@ final class BurstResults {
                 .ifPresent(trial -> guarantees
                         .reliedOn()
                         .add("something restarts the application when it stops or falls behind, as it did after "
-                                + names.shorten(trial.fault().name())));
+                                + shortSteps.in(trial.fault().name())));
         int size = burst.input().size();
         BurstResult result = new BurstResult(
                 size + (size == 1 ? " record to " : " records to ") + String.join(" and ", burst.topics()),
@@ -75,7 +77,9 @@ final class BurstResults {
                 result,
                 extents,
                 whyUnfinished,
-                trials.all().stream().map(one -> describe(one, names)).toList(),
+                trials.all().stream()
+                        .map(one -> describe(one, names, shortSteps))
+                        .toList(),
                 steps);
     }
 
@@ -96,14 +100,14 @@ final class BurstResults {
         });
     }
 
-    private static TriedFault describe(BurstFaults.Injected injected, StepNames names) {
+    private static TriedFault describe(BurstFaults.Injected injected, StepNames names, ShortSteps shortSteps) {
         Trial trial = injected.trial();
         String brief = FaultWords.shortNameOf(trial, names);
         return new TriedFault(
                 new TriedFault.Names(
                         trial.name(),
                         brief,
-                        FaultWords.wordsOf(trial),
+                        FaultWords.labelOf(trial),
                         names.of(trial.step()),
                         FaultWords.clauseOf(trial, names)),
                 FaultWords.kindOf(trial),
@@ -116,7 +120,9 @@ final class BurstResults {
                                 at.afterMs(),
                                 at.instance(),
                                 at.kind(),
-                                names.shorten(at.text().replace(trial.name(), brief))))
+                                at.kind() == Moment.Kind.DELIVERED
+                                        ? at.text()
+                                        : shortSteps.in(at.text().replace(trial.name(), brief))))
                         .toList());
     }
 

@@ -60,8 +60,12 @@ final class FaultWords {
                 : trial.fault().words();
     }
 
-    /** Returns the name of a fault without its step, such as {@code crash after}. */
-    static String wordsOf(Trial trial) {
+    /** Returns the name of a fault in the row of its step, such as {@code crash after} or {@code lost answer}. */
+    static String labelOf(Trial trial) {
+        return wordsOf(trial).replaceFirst("^one ", "").replaceFirst(" (of|to|at|a slow)$", "");
+    }
+
+    private static String wordsOf(Trial trial) {
         return releasedWords(trial).replaceFirst("^an? ", "").replaceFirst("^kill", "crash");
     }
 

@@ -43,7 +43,7 @@ public final class ShortSteps {
     private final Pattern forms;
 
     /** @param steps in the order of their execution */
-    ShortSteps(List<Step> steps) {
+    public ShortSteps(List<Step> steps) {
         names = new StepNames(steps);
         steps.forEach(step -> byForm.put(step.nameInChain(), names.of(step)));
         for (Step step : steps) {

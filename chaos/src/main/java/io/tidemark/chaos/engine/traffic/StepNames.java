@@ -1,7 +1,6 @@
 package io.tidemark.chaos.engine.traffic;
 
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,18 +47,6 @@ public final class StepNames {
     public String of(Step step) {
         String name = names.get(step);
         return name != null ? name : inChain(step, alone(step));
-    }
-
-    /** Replaces the full names of the steps in a text of Tidemark's own. */
-    public String shorten(String text) {
-        String shortened = text;
-        // The name of a step may be a part of another's.
-        for (Step step : names.keySet().stream()
-                .sorted(Comparator.comparing(one -> -one.nameInChain().length()))
-                .toList()) {
-            shortened = shortened.replace(step.nameInChain(), of(step));
-        }
-        return shortened;
     }
 
     private static String inChain(Step step, String name) {

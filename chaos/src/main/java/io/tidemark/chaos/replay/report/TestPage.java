@@ -121,7 +121,7 @@ public final class TestPage {
                         + Html.element(
                                 "p",
                                 "note",
-                                "A cell lacks the faults that do not apply to its step, or would show nothing new there.");
+                                "A cell lacks the faults that do not apply to its step, or would show nothing new there. A result links to its log.");
     }
 
     private String itemOf(BurstReport burst, TriedFault fault) {
@@ -134,13 +134,9 @@ public final class TestPage {
                 .map(Finding::guarantee)
                 .max(Comparator.naturalOrder());
         String log = logs.getOrDefault(name, logs.getOrDefault(secrets.hide(name), ""));
+        String colour = wasInjected ? harm.map(ResultHtml::colourOf).orElse("survived") : "untried";
+        String result = wasInjected ? harm.map(Guarantee::text).orElse("no harm") : "not tried";
         return "<div>" + Html.escaped(fault.names().words()) + ": "
-                + (wasInjected
-                        ? Html.element(
-                                "b",
-                                harm.map(ResultHtml::colourOf).orElse("survived"),
-                                harm.map(Guarantee::text).orElse("no harm"))
-                        : Html.element("span", "untried", "not tried"))
-                + (log.isEmpty() || !wasInjected ? "" : " " + ResultHtml.link(log, "log", "log")) + "</div>";
+                + (log.isEmpty() ? Html.element("b", colour, result) : ResultHtml.link(log, colour, result)) + "</div>";
     }
 }

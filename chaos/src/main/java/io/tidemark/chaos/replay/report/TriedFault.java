@@ -18,7 +18,7 @@ public record TriedFault(Names names, FaultKind kind, boolean failsService, Stri
      *
      * @param released the name in a finding, such as {@code a kill after PRODUCE to bills}
      * @param brief for example {@code crash after send to bills}
-     * @param words that name without its step
+     * @param words its name beside its step
      * @param step the short name of the step
      * @param clause for example {@code the application crashes after its send to bills}
      */
