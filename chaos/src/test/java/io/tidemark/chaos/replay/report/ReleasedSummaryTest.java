@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The {@code replay.json} that a release has written opens, and is written again with all its fields. Never change a test file. */
 class ReleasedSummaryTest {
     @ParameterizedTest
-    @ValueSource(strings = "f6130230")
+    @ValueSource(strings = {"f6130230", "5917db27"})
     void summaryOpensWithAllItsContent(String commit) throws Exception {
         try (InputStream file = getClass().getResourceAsStream("/released/replay-" + commit + ".json")) {
             String stored = new String(file.readAllBytes(), UTF_8);
