@@ -10,6 +10,7 @@ enum LoopMutant {
             4289),
     OVERTAKEN_RECORD_IS_DROPPED(
             "DropCheck", "ending == Ending.FINISHED && (lacksInput || (lacks.isEmpty() && !isInDoubt))", "true", 233),
+    ROW_OF_A_SLOW_RELAY_IS_DUE("DropCheck", "usual.contains(one.target())", "true", 6167),
     NO_TIMER_RUNS_EARLY("TimerRounds", "neverRest() ?", "true ?", 390),
     LEASE_IS_A_LOSS("OneReplay", "onEnd(Ending.WAITING)", "onEnd(Ending.FINISHED)", 18),
     NO_WORK_IS_PENDING("OneReplay", "missing.pending() == Pending.NOTHING", "true", 18),

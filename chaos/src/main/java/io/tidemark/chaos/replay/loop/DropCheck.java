@@ -31,6 +31,7 @@ final class DropCheck {
             ". The application has given the record up, and the next record commits past it";
 
     private final Set<String> ignored;
+    private final Baseline baseline;
     private final List<Outcome> runs = new ArrayList<>();
 
     /** What is lost after each fault whose trial has had a clear result. */
@@ -39,7 +40,8 @@ final class DropCheck {
     private @Nullable Expectation expected;
     private boolean hasFailed;
 
-    DropCheck(Set<String> ignored) {
+    DropCheck(Set<String> ignored, Baseline baseline) {
+        this.baseline = baseline;
         this.ignored = ignored;
     }
 
@@ -73,8 +75,11 @@ final class DropCheck {
         return runs.get(UNDISTURBED.indexOf(Further.WITHOUT_INPUT));
     }
 
+    /** Returns what is missing in the places that the input writes. The runs here may end before a slow relay has emptied its outbox. */
     private List<Difference> lacksOf(Outcome outcome) {
+        Set<Target> usual = baseline.expected().orElseThrow().targets();
         return expected().differences(outcome, true, Optional.empty()).stream()
+                .filter(one -> usual.contains(one.target()))
                 .filter(one -> one.mayHeal() && one.form() != Difference.Form.REPEATED)
                 .toList();
     }

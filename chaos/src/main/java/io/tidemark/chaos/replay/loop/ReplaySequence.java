@@ -87,7 +87,7 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
         this.time = time;
         this.learned = new LearnedWaits(patienceMs);
         this.baseline = new Baseline(driver::original, ignored);
-        this.drops = new DropCheck(ignored);
+        this.drops = new DropCheck(ignored, baseline);
     }
 
     @Override
