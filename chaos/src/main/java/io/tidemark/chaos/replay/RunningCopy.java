@@ -70,6 +70,7 @@ final class RunningCopy implements AutoCloseable {
         this.gateways = new Gateways(copy);
         this.traffic =
                 earlier.map(last -> new Traffic(gateways, last)).orElseGet(() -> new Traffic(gateways, WorkFilter.ALL));
+        traffic.tellTransactionsApart();
         this.instances = new Instances(new Instances.Setup(0, patience, false, false, true), traffic, note -> {});
         this.waits = new SupervisedWaits(() -> {
             copy.requireNoHalt();

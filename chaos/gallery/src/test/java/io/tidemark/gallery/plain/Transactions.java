@@ -1,5 +1,6 @@
 package io.tidemark.gallery.plain;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -7,6 +8,7 @@ import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -59,6 +61,37 @@ public final class Transactions {
                 bill(producer, orders, orders.nextOffsets(), consumer.groupMetadata());
             }
         });
+    }
+
+    /** Copies each bill to the topic {@code news} in a transaction of its own. The mistake: it commits the offsets afterwards. */
+    public static void announceBills(Worker worker) throws Exception {
+        var consumer = worker.consumer(Map.of("group.id", "announcer"));
+        consumer.subscribe(List.of("bills"));
+        var producer = worker.producer(Map.of("transactional.id", "announcer"));
+        producer.initTransactions();
+        worker.eachPoll(consumer, bills -> {
+            producer.beginTransaction();
+            bills.forEach(bill -> producer.send(new ProducerRecord<>("news", bill.key(), bill.value())));
+            if (!worker.hasMistake()) {
+                producer.sendOffsetsToTransaction(bills.nextOffsets(), consumer.groupMetadata());
+            }
+            producer.commitTransaction();
+            if (worker.hasMistake()) {
+                consumer.commitSync();
+            }
+        });
+    }
+
+    /** Bills each order, with its offset in the same transaction. */
+    public static void billOnce(Worker worker) throws Exception {
+        var consumer = worker.consumer();
+        var producer = worker.transactionalProducer();
+        worker.eachPoll(consumer, orders -> bill(producer, orders, orders.nextOffsets(), consumer.groupMetadata()));
+    }
+
+    /** Reads the orders in another group, so that the first commit of offsets is its own. */
+    public static void readOrders(Worker worker) throws Exception {
+        worker.eachOrder(worker.consumer(Map.of("group.id", "reader")), order -> {});
     }
 
     /** It names only the group, so the coordinator cannot refuse a member of an old generation (KIP-447). */

@@ -39,6 +39,7 @@ final class LearnedSteps {
     private final Set<Step> steps = new LinkedHashSet<>();
     private final Set<Step> canFail = new HashSet<>();
     private final Set<Step> repeated = new HashSet<>();
+    private String firstTransaction = "";
     private boolean isLearning;
     private boolean hasLearned;
 
@@ -122,6 +123,14 @@ final class LearnedSteps {
         } else if (request instanceof FetchRequest fetch && fetch.isolationLevel() == 0) {
             traits.add(Trait.READS_UNCOMMITTED);
         }
+    }
+
+    /** Returns false for the topic of the first Kafka transaction that the application was seen to commit. */
+    boolean isFurtherTransaction(String topic) {
+        if (firstTransaction.isEmpty() && isLearning) {
+            firstTransaction = topic;
+        }
+        return !firstTransaction.isEmpty() && !firstTransaction.equals(topic);
     }
 
     void onNextOffset() {

@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 
 /** Gives the steps of an application short and distinct names, such as {@code INSERT payment}, {@code COMMIT} or {@code send to bills}. */
 public final class StepNames {
+    static final String FURTHER_COMMIT = "END_TXN of ";
+
     private static final int LONGEST = 36;
     private static final String COMMIT = "COMMIT";
     private static final String OF = "COMMIT of ";
@@ -57,6 +59,9 @@ public final class StepNames {
         String prefix = "request to " + step.target() + " (";
         if (step.isSend()) {
             return "send to " + step.target();
+        }
+        if (step.role() == Step.Role.END && step.name().startsWith(FURTHER_COMMIT)) {
+            return "Kafka commit of " + step.name().substring(FURTHER_COMMIT.length());
         }
         if (!step.isToService() || !step.name().startsWith(prefix)) {
             return OF_KAFKA.getOrDefault(step.name(), step.name().replaceFirst("^the ", ""));

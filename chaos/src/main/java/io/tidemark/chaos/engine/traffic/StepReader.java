@@ -16,11 +16,13 @@ import io.tidemark.chaos.gateway.Gateways;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Tells which steps the requests of one instance are. Used on the loop of the gateways. */
@@ -33,6 +35,9 @@ final class StepReader {
     private final Map<String, Integer> requests = new HashMap<>();
     /** The last change on each connection to a service, which tells one COMMIT from another. */
     private final Map<Object, String> lastChanges = new WeakHashMap<>();
+
+    /** The first topic, by name, of each open Kafka transaction, by its transactional id. */
+    private final Map<String, String> topicsOfTransactions = new HashMap<>();
 
     private final UnknownProtocolSteps numbering;
     private boolean isIdle;
@@ -104,11 +109,24 @@ final class StepReader {
                 .map(topic ->
                         new Step(stage, Role.PRODUCE, "PRODUCE to " + topic, topic, produce.transactionalId() != null))
                 .toList();
+        String transaction = produce.transactionalId();
+        if (transaction != null) {
+            steps.forEach(step -> topicsOfTransactions.merge(
+                    transaction, step.target(), BinaryOperator.minBy(Comparator.naturalOrder())));
+        }
         if (focus.isSource() && !steps.isEmpty()) {
             hasProduced = true;
             requests.clear();
         }
         return steps;
+    }
+
+    /** Returns a topic that tells the transaction which this request commits from other ones. Must see each request once. */
+    Optional<String> topicOfCommit(Exchange exchange) {
+        return exchange.apiKey() == ApiKey.END_TXN && exchange.request() instanceof EndTxnRequest end
+                ? Optional.ofNullable(topicsOfTransactions.remove(end.transactionalId()))
+                        .filter(topic -> end.committed())
+                : Optional.empty();
     }
 
     private Optional<String> name(Exchange exchange) {

@@ -39,6 +39,7 @@ public final class Traffic implements Interceptor {
 
     private @Nullable Trigger trigger;
     private int fetches;
+    private boolean tellsTransactionsApart;
 
     public Traffic(Gateways gateways, WorkFilter focus) {
         this(gateways, focus, new HashMap<>(), new UnknownProtocolSteps());
@@ -56,6 +57,14 @@ public final class Traffic implements Interceptor {
         this.gateways = gateways;
         this.focus = focus;
         this.topics = new TopicTraffic(gateways, starts);
+    }
+
+    /**
+     * Lets the commit of a transaction with other topics be a further step. With little input, a fault at {@code END_TXN} meets only the
+     * first transaction, and an application may have one in Kafka Streams and another in a listener.
+     */
+    public synchronized void tellTransactionsApart() {
+        tellsTransactionsApart = true;
     }
 
     /** Begins to follow an instance that starts. */
@@ -233,6 +242,11 @@ public final class Traffic implements Interceptor {
             onStep(instance, step, exchange, request);
             instance.onRequest(step);
         }
+        instance.reader
+                .topicOfCommit(exchange)
+                .filter(topic -> tellsTransactionsApart && stage(instance.stage).isFurtherTransaction(topic))
+                .map(topic -> new Step(instance.stage, Role.END, StepNames.FURTHER_COMMIT + topic, "", false))
+                .ifPresent(step -> onStep(instance, step, exchange, request));
         if (request != null && steps.isEmpty() && trigger != null && trigger.needs == Trigger.Needs.NOTHING) {
             Role role = exchange.apiKey() == null ? Role.SERVICE : Role.OTHER;
             offer(
