@@ -176,7 +176,7 @@ class ReplayIT {
                         "Suite.hasNoApplication: not replayed: no application of it can be started again",
                         "Suite.sendsNothing: not replayed: it sends no record")
                 .contains("The send to bills comes from ", "Tidemark has replayed 1 of 4 tests")
-                .containsPattern("bills .* at least once \\(1\\) +at least once \\(1\\) +does not apply +at least once")
+                .containsPattern("bills .* at least once \\(1\\) +exactly once +does not apply +at least once")
                 .doesNotContain("Suite.fails", "NOT SEEN");
         assertThat(evidence.resolve(Suite.class.getCanonicalName() + ".billsAnOrder/verdict.md"))
                 .content()

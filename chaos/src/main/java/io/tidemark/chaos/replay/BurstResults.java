@@ -3,6 +3,7 @@ package io.tidemark.chaos.replay;
 import io.tidemark.chaos.engine.injection.StepFault;
 import io.tidemark.chaos.engine.injection.Trial;
 import io.tidemark.chaos.engine.report.ShortSteps;
+import io.tidemark.chaos.engine.traffic.Step;
 import io.tidemark.chaos.engine.traffic.StepNames;
 import io.tidemark.chaos.judge.exact.Difference;
 import io.tidemark.chaos.judge.exact.Guarantee;
@@ -98,6 +99,21 @@ final class BurstResults {
                 findings.removeIf(one -> one.difference().text().equals(UnseenCauses.NO_FAULT));
             }
         });
+    }
+
+    /** Adds a doubt for each topic whose records are not counted, and are sent without a transaction that would prevent a repeat. */
+    static void addUncountedRepeats(Guarantees guarantees, Set<Target> compacted, List<Step> steps) {
+        compacted.stream()
+                .filter(guarantees.findings()::containsKey)
+                .filter(topic -> steps.stream()
+                        .anyMatch(step -> step.isPlainSend() && step.target().equals(topic.name())))
+                .forEach(topic -> guarantees.add(new Finding(
+                        new Difference(
+                                topic,
+                                Guarantee.AT_LEAST_ONCE,
+                                Difference.Form.ONLY_REPORTED,
+                                "only the last record of each key is compared, and no Kafka transaction prevents a repeat"),
+                        "")));
     }
 
     private static TriedFault describe(BurstFaults.Injected injected, StepNames names, ShortSteps shortSteps) {

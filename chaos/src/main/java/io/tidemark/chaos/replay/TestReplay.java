@@ -277,6 +277,8 @@ final class TestReplay {
         return loop.history().map(history -> {
             Guarantees guarantees = loop.complete(guaranteesOf(history, driver.onlyOfEarlierWork()));
             guarantees.reliedOn().addAll(driver.reliedOn());
+            BurstResults.addUncountedRepeats(
+                    guarantees, loop.compacted(), driver.faults.names().steps());
             if (guarantees.findings().size() > 1) {
                 loop.softenIncidental(guarantees);
             }

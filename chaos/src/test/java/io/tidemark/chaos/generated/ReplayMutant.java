@@ -70,7 +70,7 @@ enum ReplayMutant {
             "one : List.<Difference>of()",
             93_033_326),
     PLACE_WITH_FEWER_ENTRIES_IS_BLAMED(
-            "replay/comparison/TemplateMatching", "Math.min(conflict, template)", "conflict", 93_031_376),
+            "replay/comparison/TemplateMatching", "Math.min(choice.conflict, template)", "choice.conflict", 93_031_376),
     FIRST_RUN_DOES_NOT_AWAIT_REQUESTS("replay/loop/OneReplay", "&& view.hasKnownSteps()", "", 455),
     UNREAD_PLACE_IS_LEFT_OUT(
             "judge/exact/Guarantees",

@@ -4,7 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.engine.injection.Cure;
 import io.tidemark.chaos.engine.instances.Bypasses;
+import io.tidemark.chaos.engine.traffic.Step;
+import io.tidemark.chaos.judge.exact.Guarantee;
+import io.tidemark.chaos.judge.exact.Guarantees;
+import io.tidemark.chaos.judge.exact.Target;
 import io.tidemark.chaos.judge.report.Question;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** The remedies of a replay fit the application and its test. */
@@ -12,6 +21,25 @@ class AdviceTest {
     @Test
     void theCureWithATransactionCoversAFactoryOfTheApplication() {
         assertThat(Cure.ONE_TRANSACTION.text("bills", true)).contains("its own ProducerFactory");
+    }
+
+    @Test
+    void aTopicWhoseRecordsAreNotCountedIsExactlyOnceOnlyInATransaction() {
+        Target plain = new Target(Target.Kind.TOPIC, "plain");
+        Target safe = new Target(Target.Kind.TOPIC, "safe");
+        Guarantees guarantees =
+                new Guarantees(new TreeMap<>(Map.of(plain, new ArrayList<>(), safe, new ArrayList<>())), Set.of());
+
+        BurstResults.addUncountedRepeats(
+                guarantees,
+                Set.of(plain, safe),
+                List.of(
+                        new Step(0, Step.Role.PRODUCE, "PRODUCE to plain", "plain", false),
+                        new Step(0, Step.Role.PRODUCE, "PRODUCE to safe", "safe", true)));
+
+        assertThat(guarantees.of(safe)).isEqualTo(Guarantee.EXACTLY_ONCE);
+        assertThat(guarantees.of(plain)).isEqualTo(Guarantee.AT_LEAST_ONCE);
+        assertThat(guarantees.findings().get(plain)).allMatch(Guarantees.Finding::onlyReports);
     }
 
     @Test

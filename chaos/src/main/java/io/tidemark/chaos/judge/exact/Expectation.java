@@ -211,7 +211,7 @@ public final class Expectation {
     }
 
     /** Returns the topics of which only the last record of each key is compared. */
-    Set<Target> compacted() {
+    public Set<Target> compacted() {
         return entries.compacted();
     }
 

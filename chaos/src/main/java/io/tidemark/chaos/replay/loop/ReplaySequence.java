@@ -298,6 +298,11 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
                 : Optional.of(new ReplayHistory(baseline.original(), baseline.runs(), List.copyOf(trials)));
     }
 
+    /** Returns the topics of which only the last record of each key is compared. */
+    public Set<Target> compacted() {
+        return baseline.expected().map(Expectation::compacted).orElse(Set.of());
+    }
+
     /** Returns the faults after which the application has committed past a record that it had given up. */
     public Set<String> droppingFaults() {
         return drops.droppingFaults();

@@ -117,7 +117,7 @@ final class Mistakes {
                 .filter(one -> one.trial().equals(leading.trial()))
                 .toList();
         return new ResultEntry(
-                shown.apply(effectOf(ofFirst)
+                shown.apply(effectOf(ofFirst, leading.onlyReports())
                         + first.map(fault -> " if " + fault.names().clause()).orElse("") + "."),
                 leading.onlyReports(),
                 ResultEntry.joinedHarm(ordered.stream().map(this::inPlace)),
@@ -168,7 +168,7 @@ final class Mistakes {
     }
 
     /** Returns the beginning of a sentence about the findings of one fault. */
-    private static String effectOf(List<Finding> same) {
+    private static String effectOf(List<Finding> same, boolean isDoubt) {
         Guarantee worst = same.stream()
                 .map(Finding::guarantee)
                 .max(Comparator.naturalOrder())
@@ -181,7 +181,8 @@ final class Mistakes {
         String names = places.size() > MOST_NAMES
                 ? places.size() + " places"
                 : String.join(" and ", places.stream().map(Target::toString).toList());
-        String writes = places.size() > 1 ? "Writes to " + names + " are" : oneWrite(places.get(0)) + " is";
+        String writes = (places.size() > 1 ? "Writes to " + names : oneWrite(places.get(0)))
+                + (isDoubt ? " may be" : places.size() > 1 ? " are" : " is");
         return switch (worst) {
             case LOST -> writes + " lost";
             case AT_LEAST_ONCE -> writes + " repeated";
