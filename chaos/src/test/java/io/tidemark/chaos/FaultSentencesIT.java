@@ -35,7 +35,7 @@ class FaultSentencesIT {
 
             assertThat(sentencesOf(cluster))
                     .containsExactly(
-                            "A fault now loses the response to PRODUCE requests from clients about topic tickets, once.",
+                            "From then on, a fault loses the response to PRODUCE requests from clients about topic tickets, once.",
                             "The fault loses the response to the PRODUCE request of [shop] to node 1 about tickets-0.",
                             "The fault no longer loses the response to PRODUCE requests from clients about topic tickets. It was triggered once.");
         }
@@ -133,7 +133,7 @@ class FaultSentencesIT {
                             "Broker 3 now has a clock that is 5 s behind.",
                             "Broker 1 now has a disk on which writes take 5 ms longer.",
                             "Broker 1 has a healthy disk again.",
-                            "A fault now cuts node 3 off from all other nodes.");
+                            "From then on, a fault cuts node 3 off from all other nodes.");
         }
     }
 

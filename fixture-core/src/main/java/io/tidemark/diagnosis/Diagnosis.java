@@ -86,10 +86,10 @@ public final class Diagnosis {
         all.add(Kind.LACK, shares::givenUp);
         all.add(Kind.EXCESS, shares::redelivered);
         all.add(Kind.EXCESS, () -> producers.duplicates(failure.symptom));
-        all.add(Kind.OTHER, producers::overtakenRetries);
+        all.add(Kind.VALUE, producers::overtakenRetries);
         all.add(Kind.OTHER, () -> topics.deadLetters(new Progress(facts, failure)));
-        all.add(Kind.OTHER, outputs::staleState);
-        all.add(Kind.OTHER, () -> producers.spreadRecords(failure.symptom));
+        all.add(Kind.VALUE, outputs::staleState);
+        all.add(Kind.VALUE, () -> producers.spreadRecords(failure.symptom));
         // After a harm, these would only describe its results.
         if (!all.hasHarm()) {
             all.add(Kind.LACK, () -> topics.neverStarted(logged));
@@ -142,22 +142,29 @@ public final class Diagnosis {
     }
 
     /**
-     * Adds the causes of one kind, unless they cannot explain the failure. A hint must fit it exactly.
+     * Adds the causes of one kind, unless they cannot explain the failure. A hint must fit it exactly. A cause that changes no value
+     * explains a wrong value only if the failure shows one of its records.
      *
-     * @param effect what they cause; {@code OTHER} if that can be anything
+     * @param effect what they cause; {@code OTHER} for too few or too many records, {@code VALUE} if also for a wrong value
      */
     private void add(Kind effect, Supplier<Stream<Cause>> causes) {
         Kind seen = failure.symptom.kind();
-        if (effect == Kind.OTHER || effect == seen || seen == Kind.OTHER) {
+        boolean fits = effect == Kind.VALUE || effect == seen || (effect == Kind.OTHER && seen != Kind.VALUE);
+        if (fits || seen == Kind.OTHER || seen == Kind.VALUE) {
             When start = failure.testStart;
             firstOf(
                             causes.get()
                                     .filter(cause -> isIdle || !cause.when().isBefore(start))
+                                    .filter(cause -> fits || seen != Kind.VALUE || isQuoted(cause))
                                     .filter(cause -> closenessOf(cause) != Closeness.NONE),
                             start)
-                    .filter(cause -> cause.weight() != Cause.Weight.HINT || effect == Kind.OTHER || effect == seen)
+                    .filter(cause -> cause.weight() != Cause.Weight.HINT || fits)
                     .forEach(found::add);
         }
+    }
+
+    private boolean isQuoted(Cause cause) {
+        return cause.concern().records().stream().limit(MOST_EXAMINED).anyMatch(failure.symptom::quotes);
     }
 
     private Closeness closenessOf(Cause cause) {

@@ -152,10 +152,25 @@ final class GroupCauses {
                                 .distinct()
                                 .count()
                         > 1
+                || (failure.symptom.topic().isEmpty()
+                        && idle.stream().anyMatch(member -> hasJoinedLate(group, member, failure)))
                 || group.members().stream()
                         .anyMatch(member -> !idle.contains(member)
                                 && !Facts.isOfStreams(member.clientId())
                                 && failure.isOfTest(account.client(member.clientId())));
+    }
+
+    /** Returns true if a member first joined in this test, when its group already got records. An application's members start together. */
+    private boolean hasJoinedLate(GroupState group, Member member, Failure failure) {
+        return !Facts.isOfStreams(member.clientId())
+                && account.milestones().stream()
+                        .filter(step -> step.clientId().equals(member.clientId()))
+                        .findFirst()
+                        .filter(first -> failure.testStart.isBefore(first.when())
+                                && account.deliveries().stream()
+                                        .anyMatch(sent -> sent.groupId().equals(group.groupId())
+                                                && sent.when().isBefore(first.when())))
+                        .isPresent();
     }
 
     private Cause withoutPartition(GroupState group, List<Member> idle) {

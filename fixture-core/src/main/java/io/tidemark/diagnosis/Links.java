@@ -248,6 +248,19 @@ public final class Links {
                                 .anyMatch(client -> client.topics().contains(topic)));
     }
 
+    /** Returns true if neither the failure nor a client that was active in this test has named the topic of a partition. */
+    public boolean isUntouched(PartitionState partition) {
+        String topic = partition.topic();
+        return account.hasAllWrites()
+                && facts.isOfApplication(topic)
+                && !used.contains(topic)
+                && !failure.symptom.isAbout(topic)
+                && !failure.symptom.names(partition.name())
+                && account.clients().values().stream()
+                        .noneMatch(client -> failure.testStart.isBefore(client.lastSeen())
+                                && client.topics().contains(topic));
+    }
+
     /** Returns false if the clients that the brokers have refused are known, and none of them is linked to the assertion. */
     public boolean concernsRefusals() {
         List<ErrorSeen> refused = account.errors().stream()

@@ -4,6 +4,7 @@ import io.tidemark.account.Delivery;
 import io.tidemark.account.When;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.logged.LoggedError;
+import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -199,10 +200,37 @@ final class LoggedCauses {
                 .orElse("");
     }
 
+    /** Returns the last delivery before an error. If several clients had one, the error's thread or text must single one out. */
     private Optional<Delivery> deliveryBefore(LoggedError error) {
         When logged = whenOf(error);
-        return failure.deliveries()
+        List<Delivery> recent = failure.deliveries()
                 .filter(sent -> sent.when().isBefore(logged) && sent.when().msUntil(logged) < RIGHT_AFTER_MS)
-                .reduce((earlier, later) -> later);
+                .toList();
+        return lastOfOneClient(recent.stream())
+                .or(() -> lastOfOneClient(recent.stream().filter(sent -> isOfThread(sent, error.thread()))))
+                .or(() -> lastOfOneClient(recent.stream()
+                        .skip(Math.max(0, recent.size() - Diagnosis.MOST_EXAMINED))
+                        .filter(sent -> isQuoted(sent, error))));
+    }
+
+    private static Optional<Delivery> lastOfOneClient(Stream<Delivery> deliveries) {
+        List<Delivery> all = deliveries.toList();
+        return all.stream().map(Delivery::clientId).distinct().count() == 1
+                ? Optional.of(all.get(all.size() - 1))
+                : Optional.empty();
+    }
+
+    /** Kafka Streams names its consumers after their threads, and applications often name a thread after its client or group. */
+    private static boolean isOfThread(Delivery sent, String thread) {
+        return sent.clientId().startsWith(thread + "-")
+                || Stream.of(sent.clientId(), sent.groupId())
+                        .anyMatch(id -> !id.isEmpty() && (thread + "-").startsWith(id + "-"));
+    }
+
+    private boolean isQuoted(Delivery sent, LoggedError error) {
+        return facts.valid(sent.partition(), sent.fromOffset(), sent.endOffset()).stream()
+                .limit(Diagnosis.MOST_EXAMINED)
+                .map(RecordText::exactValue)
+                .anyMatch(value -> value != null && Symptom.timesIn(error.quote(), value) > 0);
     }
 }

@@ -44,7 +44,7 @@ public final class RecordStories {
         return values.stream()
                 .distinct()
                 .limit(MOST_TOLD)
-                .flatMap(value -> ofMissing(value).map(story -> Words.shown(value) + " " + story).stream())
+                .flatMap(value -> ofMissing(value).map(story -> Words.inSentence(value) + " " + story).stream())
                 .toList();
     }
 

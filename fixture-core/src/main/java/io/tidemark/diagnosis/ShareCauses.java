@@ -96,7 +96,7 @@ final class ShareCauses {
             ReplicaRecord last = skipped.get(skipped.size() - 1);
             return Stream.of(Cause.harm(
                             facts.writtenAt(first.partition(), last),
-                            "Share group " + share.groupId() + " started after offset " + last.offset() + " of "
+                            "Share group " + share.groupId() + " started at offset " + (last.offset() + 1) + " of "
                                     + first.partition() + ", and skipped " + Words.of(skipped)
                                     + ". By default, a share group starts at the latest offset. Set the group's config share.auto.offset.reset=earliest, or write after cluster.group(...).awaitReading(...)")
                     .at(first.partition().topic(), skipped));

@@ -158,7 +158,7 @@ final class SurplusCauses {
                                                         ? "is still open"
                                                         : "was aborted")
                                                 + ". Set isolation.level=read_committed")
-                                .in(log.state().topic())))
+                                .at(log.state().topic(), List.of(record))))
                 .limit(1));
     }
 

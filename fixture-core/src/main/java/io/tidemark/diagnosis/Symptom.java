@@ -1,6 +1,8 @@
 package io.tidemark.diagnosis;
 
 import io.tidemark.account.Mismatch;
+import io.tidemark.state.RecordText;
+import io.tidemark.state.ReplicaRecord;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,9 +32,11 @@ public record Symptom(
         LACK,
         /** It has found more than it expects. */
         EXCESS,
+        /** It has found as much as it expects, with another value. */
+        VALUE,
         /** No record can cause it, for example a missing file. */
         UNRELATED,
-        /** Any other failure, for example a wrong value. */
+        /** Any other failure, for example a wrong order. */
         OTHER
     }
 
@@ -71,8 +75,9 @@ public record Symptom(
         List<String> named = Stream.of(values.missing(), values.unexpected())
                 .flatMap(some -> some.stream().limit(Diagnosis.MOST_EXAMINED))
                 .toList();
+        Kind ofBoth = missing > 0 && missing == unexpected ? Kind.VALUE : Kind.OTHER;
         return new Symptom(
-                (missing > 0) == (unexpected > 0) ? Kind.OTHER : missing > 0 ? Kind.LACK : Kind.EXCESS,
+                (missing > 0) == (unexpected > 0) ? ofBoth : missing > 0 ? Kind.LACK : Kind.EXCESS,
                 values.topic(),
                 String.join("\n", named),
                 Optional.of(new Counts(values.actual() + missing - unexpected, values.actual())),
@@ -93,6 +98,12 @@ public record Symptom(
     /** Returns true if the message has this name or value, and not just as a part of a longer one. */
     public boolean names(String name) {
         return timesNamed(name) > 0;
+    }
+
+    /** Returns true if the failure shows the value of this record. */
+    boolean quotes(ReplicaRecord record) {
+        String value = RecordText.exactValue(record);
+        return value != null && (values.isEmpty() ? names(value) : values.contains(value));
     }
 
     long timesNamed(String name) {

@@ -20,6 +20,11 @@ final class SymptomText {
     private static final Pattern LISTS =
             Pattern.compile("expected: <?\\[([^\\[\\]{}]*)]>?\\s+but was: <?\\[([^\\[\\]{}]*)]");
 
+    /** A single value that is there and differs, as JUnit, AssertJ, Hamcrest and TestNG print it. */
+    private static final Pattern OTHER_VALUE = Pattern.compile(
+            "(?i)\\bexpected:? ?+(?!<?null\\b)[^\\n]{1,1000}?\\s++but(?: was:|: was| found \\[) ?+[<\"]?+(?![\\[>\"\\]]|(?:true|false|null)\\b)"
+                    + "|Expecting actual:\\s++\"[^\"]");
+
     private static final Pattern NOTHING_CAME =
             Pattern.compile("(?i)Time[d ]*out|NoSuchElementException|IndexOutOfBounds|NullPointerException"
                     + "|No records found|but (?:it )?was:?\\s*<?(?:null|false|\\[])|not (?:to be )?<?(?:null|empty)|to be true but"
@@ -64,7 +69,11 @@ final class SymptomText {
         if (TOO_MANY.matcher(message).find()) {
             return lacks ? Kind.OTHER : Kind.EXCESS;
         }
-        return lacks || NOTHING_CAME.matcher(message).find() ? Kind.LACK : Kind.OTHER;
+        if (lacks || NOTHING_CAME.matcher(message).find()) {
+            return Kind.LACK;
+        }
+        // A list in another order is described element by element.
+        return !message.contains("same order") && OTHER_VALUE.matcher(message).find() ? Kind.VALUE : Kind.OTHER;
     }
 
     private static Optional<Counts> countsIn(String message) {

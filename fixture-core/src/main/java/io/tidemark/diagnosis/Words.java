@@ -33,6 +33,12 @@ final class Words {
                 : Html.shortened(RecordText.printed(text), LONGEST_NAME).replaceAll("[\\t\\r\\n]", " ");
     }
 
+    /** Shows a value, in quotes if it has several words that could be read as a part of the sentence. */
+    static String inSentence(String text) {
+        String shown = shown(text);
+        return shown.contains(" ") && Character.isLetterOrDigit(shown.charAt(0)) ? '"' + shown + '"' : shown;
+    }
+
     static String of(List<ReplicaRecord> records) {
         return of(records.get(0)) + more(records.size() - 1);
     }

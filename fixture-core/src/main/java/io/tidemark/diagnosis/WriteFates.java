@@ -57,7 +57,7 @@ final class WriteFates {
     private static String consequenceOf(ErrorCode error) {
         return error.isRetriable()
                 ? ". No retry has succeeded: see retries and delivery.timeout.ms"
-                : ". Only the result of send() shows this";
+                : ". The application learns of this only from the future or the callback of send()";
     }
 
     private static String sent(Write write) {

@@ -32,6 +32,11 @@ public final class EvidenceBrief {
                 : Optional.empty();
     }
 
+    /** Returns false if the findings only say what else has happened, such as the faults of the test. */
+    public static boolean hasCause(Evidence evidence) {
+        return Findings.hasCause(evidence);
+    }
+
     /** Reads a cluster that is about to be closed, so that {@link Evidence#of} still works afterwards. It looks for no cause yet. */
     public static void beforeClose(Cluster cluster) {
         EvidenceCollector.keep(cluster);

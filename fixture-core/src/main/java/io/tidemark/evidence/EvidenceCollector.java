@@ -254,14 +254,26 @@ final class EvidenceCollector {
             Moment moment, List<TimelineEvent> events, When testStart, Symptom symptom, long timeMs) {
         List<Cause> causes = new ArrayList<>(lostController(moment.account(), symptom));
         causes.addAll(read("the causes", () -> diagnose(moment, events, testStart, symptom), List.of()));
-        return causes.stream()
-                .map(cause ->
-                        new TimelineEvent(timeMs, Kind.WARNING, cause.weight().subject(), cause.text()))
+        return Stream.concat(
+                        causes.stream()
+                                .map(cause -> new TimelineEvent(
+                                        timeMs, Kind.WARNING, cause.weight().subject(), cause.text())),
+                        untouched(moment).map(partition -> Findings.unused(partition, timeMs)))
                 .toList();
     }
 
+    /** Returns the impaired partitions that this test has not used. Only the requests of clients show that, and evidence lacks them. */
+    private Stream<PartitionState> untouched(Moment moment) {
+        Links known = links;
+        return known == null || !ClusterAccount.isKept(cluster)
+                ? Stream.empty()
+                : moment.partitions().stream()
+                        .filter(PartitionFindings::isImpaired)
+                        .filter(known::isUntouched);
+    }
+
     private List<Cause> lostController(Account account, Symptom symptom) {
-        return symptom.kind() == Symptom.Kind.UNRELATED || nodes.isEmpty()
+        return symptom.kind() == Symptom.Kind.UNRELATED || symptom.kind() == Symptom.Kind.VALUE || nodes.isEmpty()
                 ? List.of()
                 : ControllerCause.of(nodes.get(), account.now());
     }

@@ -39,12 +39,20 @@ final class Findings {
     /** The subject of the event at which an assertion of Tidemark has failed. The findings for that moment are events too. */
     private static final String ASSERTION = "assertion";
 
-    /** The subject of those of them that are no causes. */
+    /** The subject of those of them that the diagnosis has not found. */
     private static final String FINDING = "finding";
+
+    /** The subject of those of them that explain nothing. */
+    private static final String CONTEXT = "context";
+
+    private static final String UNUSED = "has not used ";
 
     private final Evidence evidence;
     private final List<TimelineEvent> events;
     private final List<String> found = new ArrayList<>();
+
+    /** How many of the first findings may explain the failure. */
+    private int explaining;
 
     private final long testStartMs;
 
@@ -70,14 +78,57 @@ final class Findings {
         return concerns(name.substring(0, Math.max(0, name.lastIndexOf('-'))));
     }
 
-    static List<String> of(Evidence evidence) {
+    /** Returns the event that says that the test has not used a partition. */
+    static TimelineEvent unused(PartitionState partition, long timeMs) {
+        return new TimelineEvent(timeMs, Kind.CONNECTION, FaultLog.TEST, UNUSED + partition.name());
+    }
+
+    private Set<String> unusedPartitions() {
+        return eventsOf(Kind.CONNECTION).stream()
+                .filter(event ->
+                        event.subject().equals(FaultLog.TEST) && event.text().startsWith(UNUSED))
+                .map(event -> event.text().substring(UNUSED.length()))
+                .collect(Collectors.toSet());
+    }
+
+    /** Selects the partitions whose state may have come about in this test. */
+    private Predicate<PartitionState> changedInTest() {
+        if (testStartMs == Long.MIN_VALUE || hasFaults(evidence)) {
+            return partition -> true;
+        }
+        Set<String> changed = events.stream()
+                .filter(event -> (event.kind() == Kind.LEADER || event.kind() == Kind.ISR) && !isEarlier(event))
+                .map(TimelineEvent::subject)
+                .collect(Collectors.toSet());
+        return partition -> changed.contains(partition.name());
+    }
+
+    /** Returns true if a finding may explain the failure, and does not only say what else has happened. */
+    static boolean hasCause(Evidence evidence) {
+        return withoutFaults(evidence).explaining > 0;
+    }
+
+    private static Findings withoutFaults(Evidence evidence) {
         Findings findings = new Findings(evidence, null);
         findings.warnings("", event -> isMistake(event) && !findings.isEarlier(event));
+        findings.explaining = findings.found.size();
         if (evidence.events().stream().anyMatch(Findings::isAssertion)) {
-            evidence.events().stream().filter(Findings::isFinding).forEach(event -> findings.found.add(event.text()));
+            evidence.events().stream().filter(Findings::isFinding).forEach(findings::addKept);
         } else {
             findings.describe(Symptom.of(evidence.failure()));
         }
+        return findings;
+    }
+
+    private void addKept(TimelineEvent finding) {
+        found.add(finding.text());
+        if (!finding.subject().equals(CONTEXT) && !finding.subject().equals(Weight.PASSED.subject())) {
+            explaining = found.size();
+        }
+    }
+
+    static List<String> of(Evidence evidence) {
+        Findings findings = withoutFaults(evidence);
         if (hasFaults(evidence)) {
             findings.faults();
         }
@@ -92,6 +143,7 @@ final class Findings {
         Findings findings = new Findings(then, links);
         findings.describe(symptom);
         Map<String, String> subjects = new HashMap<>();
+        findings.found.stream().skip(findings.explaining).forEach(text -> subjects.put(text, CONTEXT));
         findings.eventsOf(Kind.WARNING).forEach(event -> subjects.put(event.text(), event.subject()));
         return Stream.concat(
                         Stream.of(new TimelineEvent(timeMs, Kind.WARNING, ASSERTION, "fails")),
@@ -112,16 +164,31 @@ final class Findings {
     private static boolean isFinding(TimelineEvent event) {
         return event.kind() == Kind.WARNING
                 && (event.subject().equals(FINDING)
+                        || event.subject().equals(CONTEXT)
                         || Stream.of(Weight.values())
                                 .anyMatch(weight -> weight.subject().equals(event.subject())));
     }
 
     private void describe(Symptom symptom) {
-        PartitionFindings partitions = new PartitionFindings(evidence, this::concerns);
+        boolean isAboutState = evidence.failure().isEmpty() || symptom.isAboutOffsets();
+        Predicate<PartitionState> isCurrent = isAboutState ? partition -> true : changedInTest();
+        Set<String> unused = unusedPartitions();
+        // An impaired partition keeps records from arriving. It neither adds nor changes any.
+        boolean mayExplain = isAboutState || symptom.mayBeLack();
         if (symptom.kind() != Symptom.Kind.UNRELATED) {
-            explain(symptom, partitions);
+            explain(
+                    symptom,
+                    new PartitionFindings(
+                            evidence,
+                            partition -> mayExplain
+                                    && concerns(partition.topic())
+                                    && (isCurrent.test(partition) || !unused.contains(partition.name()))));
         }
-        addFirstOf(partitions.sentences(/* withHarmful= */ false, /* withHarmless= */ true));
+        int explained = found.size();
+        addFirstOf(new PartitionFindings(evidence, isCurrent.and(partition -> concerns(partition.topic())))
+                .sentences(
+                        /* withHarmful= */ !mayExplain && symptom.kind() != Symptom.Kind.UNRELATED,
+                        /* withHarmless= */ true));
         // Healthy applications show these too, so they count only beside faults, or for a failure about offsets.
         boolean showsGroups = evidence.failure().isEmpty() || hasFaults(evidence) || symptom.isAboutOffsets();
         if (showsGroups) {
@@ -130,6 +197,9 @@ final class Findings {
         // Without the requests of clients, only the lag shows that a group is behind.
         if (showsGroups || events.stream().anyMatch(Findings::isGap)) {
             lags();
+        }
+        if (isAboutState && found.size() > explained) {
+            explaining = found.size();
         }
     }
 
@@ -140,7 +210,8 @@ final class Findings {
         // than a harm.
         int leading = likely.stream().map(TimelineEvent::subject).toList().lastIndexOf(Weight.HARM.subject()) + 1;
         likely.subList(0, leading).forEach(cause -> found.add(cause.text()));
-        refusals("Refused: ", event -> !isEarlier(event));
+        boolean isOfValue = symptom.kind() == Symptom.Kind.VALUE;
+        refusals("Refused: ", event -> !isOfValue && !isEarlier(event));
         addFirstOf(partitions.sentences(/* withHarmful= */ true, /* withHarmless= */ false));
         likely.subList(leading, likely.size()).forEach(cause -> found.add(cause.text()));
         if (symptom.mayBeLack() && likely.isEmpty()) {
@@ -149,7 +220,8 @@ final class Findings {
         if (found.size() == warnings) {
             causes(Weight.HINT, symptom).forEach(cause -> found.add(cause.text()));
         }
-        refusals("Refused before this test: ", this::isEarlier);
+        explaining = found.size();
+        refusals("Refused before this test: ", event -> !isOfValue && isEarlier(event));
         causes(Weight.PASSED, symptom).forEach(cause -> found.add(cause.text()));
     }
 
@@ -307,7 +379,7 @@ final class Findings {
     /** Reports what was done to the cluster between its last healing and this test, if a partition has not recovered. */
     private void earlierFaults() {
         if (found.isEmpty()
-                || new PartitionFindings(evidence, topic -> true)
+                || new PartitionFindings(evidence, partition -> true)
                         .sentences(/* withHarmful= */ true, /* withHarmless= */ true)
                         .isEmpty()) {
             return;

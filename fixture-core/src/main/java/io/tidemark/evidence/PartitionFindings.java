@@ -27,17 +27,24 @@ final class PartitionFindings {
     /** The causes with which partitions still serve their clients. */
     private final Set<String> harmless = new HashSet<>();
 
-    /** @param isShown selects the topics */
-    PartitionFindings(Evidence evidence, Predicate<String> isShown) {
+    /** @param isShown selects the partitions */
+    PartitionFindings(Evidence evidence, Predicate<PartitionState> isShown) {
         this.evidence = evidence;
         for (PartitionState partition : new PartitionRanking(evidence).sorted()) {
-            if (isShown.test(partition.topic())) {
+            if (isShown.test(partition)) {
                 leader(partition);
                 inSync(partition);
                 notCommitted(partition);
                 heldUp(partition);
             }
         }
+    }
+
+    /** Returns false for a partition about which there is nothing to say. */
+    static boolean isImpaired(PartitionState partition) {
+        return partition.leader().isEmpty()
+                || partition.isr().size() < partition.replicaIds().size()
+                || !partition.lastStableOffset().equals(partition.highWatermark());
     }
 
     List<String> sentences(boolean withHarmful, boolean withHarmless) {
@@ -139,7 +146,8 @@ final class PartitionFindings {
         }
         String who = Span.in(evidence.events()).stream()
                 .filter(span -> span.isOpen() && span.partitions().contains(partition.name()))
-                .map(span -> "transaction " + span.transactionalId() + ", " + span.state() + since(span.from()))
+                .map(span -> "transaction " + span.transactionalId() + ", " + span.state() + since(span.from())
+                        + (span.state().equals("Ongoing") ? " and not committed" : ""))
                 .collect(Collectors.joining(" and "));
         if (who.isEmpty()) {
             who = knowsAllTransactions() ? "records of a transaction that no coordinator has open" : "a transaction";

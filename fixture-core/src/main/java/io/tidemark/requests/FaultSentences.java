@@ -21,7 +21,7 @@ public final class FaultSentences {
     private FaultSentences() {}
 
     public static String beginning(String effect) {
-        return "A fault now " + effect + ".";
+        return "From then on, a fault " + effect + ".";
     }
 
     public static String standing(String effect, long triggerCount) {

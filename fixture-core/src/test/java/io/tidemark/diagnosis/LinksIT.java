@@ -13,10 +13,12 @@ import java.time.Duration;
 import java.util.List;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupAuthorizationException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
 
 /** Each test has something that has gone wrong, and that is a cause only for an assertion which is linked to it. */
 @Timeout(120)
@@ -61,7 +63,7 @@ class LinksIT {
         auditor.initTransactions();
         auditor.beginTransaction();
         Steps.sendAndForget(auditor, new ProducerRecord<>("audit", "login"));
-        assertThat(findingsWithout("book", "audit")).contains("held up by transaction auditing");
+        assertThat(findingsWithout("book", "audit")).contains("held up by transaction auditing", "not committed");
 
         scene.beginTest();
         write("bills", "ink");
@@ -157,8 +159,99 @@ class LinksIT {
         cluster.clock().advance(Duration.ofHours(1));
 
         assertThat(findingsWithout("book", "bills"))
-                .contains("A fault now closes the connection")
+                .contains("From then on, a fault closes the connection")
                 .doesNotContain("the response");
+    }
+
+    @Test
+    void aSkippedRecordExplainsAWrongValueOnlyIfTheFailureShowsIt() {
+        write("orders", "book");
+        scene.readToEnd(scene.subscriber("billing-1", "auto.offset.reset=latest"));
+
+        assertThat(findingsOf(catchThrowable(() -> assertThat("EUR 12.5").isEqualTo("EUR 12.50"))))
+                .isEmpty();
+        assertThat(findingsOf(catchThrowable(() -> assertThat("pen").isEqualTo("book"))))
+                .contains("skipped book");
+    }
+
+    @Test
+    void aRedeliveryExplainsAMissingRecordButNoWrongValue() {
+        write("orders", "book");
+        var billing = scene.subscriber("billing-1");
+        for (int i = 0; i < 3; i++) {
+            Steps.read(billing, 1);
+            billing.seek(Scene.ORDERS, 0);
+        }
+        write("bills", "120");
+
+        assertThat(findingsWithout("119", "bills")).contains("has asked for it again");
+        assertThat(findingsOf(
+                        catchThrowable(() -> assertThat(cluster.topic("bills")).hasValues("119"))))
+                .isEmpty();
+    }
+
+    @Test
+    void anErrorIsNotPutDownToTheRecordOfAnotherConsumer() throws InterruptedException {
+        write("audit", "login");
+        write("orders", "book");
+        var auditor = scene.consumer("auditor", "group.id=auditing");
+        auditor.assign(List.of(new TopicPartition("audit", 0)));
+        var billing = scene.consumer("billing-1");
+        billing.assign(List.of(Scene.ORDERS));
+        Steps.read(auditor, 1);
+        Steps.read(billing, 1);
+        for (String name : List.of("auditing-worker", "timer")) {
+            Thread thread = new Thread(() -> LoggerFactory.getLogger("shop").error("error of {}", name), name);
+            thread.start();
+            thread.join();
+        }
+
+        assertThat(findingsOf(new AssertionError("no bill"))).doesNotContain("right after [billing-1]");
+    }
+
+    @Test
+    void whatAnEarlierTestHasLeftInAnUnusedTopicIsNoCause() {
+        Producer<String, String> auditor = scene.producer("auditor", "transactional.id=auditing");
+        auditor.initTransactions();
+        auditor.beginTransaction();
+        Steps.sendAndForget(auditor, new ProducerRecord<>("audit", "login"));
+        auditor.close(Duration.ZERO);
+        long closedMs = System.currentTimeMillis();
+        Steps.await("a later time", () -> System.currentTimeMillis() > closedMs + 50);
+        scene.beginTest();
+        write("bills", "pen");
+
+        assertThat(findingsOf(new AssertionError("expected: <2> but was: <1>"))).doesNotContain("held up");
+        assertThat(findingsOf(new AssertionError("nothing in audit"))).contains("held up");
+    }
+
+    @Test
+    void aConsumerThatJoinsTheGroupOfARunningServiceHasNoPartition() {
+        write("orders", "book");
+        var service = scene.subscriber("billing-1", "heartbeat.interval.ms=50");
+        Steps.read(service, 1);
+        service.commitSync();
+        scene.runUntilStuck(
+                () -> {
+                    while (!Thread.currentThread().isInterrupted()) {
+                        Steps.poll(service);
+                    }
+                    return null;
+                },
+                () -> true);
+        Steps.pollUntil(scene.subscriber("billing-2"), "a stable group", () -> cluster.group("billing")
+                .snapshotIfPresent()
+                .filter(group -> group.members().size() == 2 && group.state().equals("Stable"))
+                .isPresent());
+
+        assertThat(findingsOf(new AssertionError("expected: <1> but was: <0>")))
+                .startsWith("  [billing-2] has no partition in group billing");
+    }
+
+    @Test
+    void aMissingValueOfSeveralWordsIsQuoted() {
+        assertThat(catchThrowable(() -> assertThat(cluster.topic("bills")).hasValues("bill for 30")))
+                .hasMessageContaining("\"bill for 30\" was never sent");
     }
 
     private void write(String topic, String value) {

@@ -48,8 +48,7 @@ class ShareCausesIT {
                 () -> worker.poll(Duration.ofMillis(20)).isEmpty()
                         && state().filter(state -> state.startOffset() == 1).isPresent());
 
-        assertThat(firstFinding())
-                .startsWith("Share group workers started after offset 0 of orders-0, and skipped book");
+        assertThat(firstFinding()).startsWith("Share group workers started at offset 1 of orders-0, and skipped book");
     }
 
     @Test

@@ -60,11 +60,20 @@ class SymptomTest {
     }
 
     @Test
-    void aWrongValueOrTheCountOfALatchCanBeEither() {
+    void aSingleValueThatDiffersIsNeitherALackNorAnExcess() {
         assertThat(kindsOf(
                         () -> assertEquals("order-2", one.get(0)),
                         () -> assertThat(one.get(0)).isEqualTo("order-2"),
-                        () -> assertEquals(2.5, one.size() + 0.5),
+                        () -> assertThat(one.get(0)).endsWith("2"),
+                        () -> MatcherAssert.assertThat(one.get(0), Matchers.is("order-2")),
+                        () -> assertEquals(2.5, one.size() + 0.5)))
+                .containsOnly(Kind.VALUE);
+    }
+
+    @Test
+    void anotherListOrTheCountOfALatchCanBeEither() {
+        assertThat(kindsOf(
+                        () -> assertEquals(two, List.of("order-2", "order-1")),
                         () -> assertEquals(0, one.size()),
                         () -> assertThat(one).containsExactly("order-2")))
                 .containsOnly(Kind.OTHER);

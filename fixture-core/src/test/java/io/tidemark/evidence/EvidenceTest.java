@@ -60,7 +60,7 @@ class EvidenceTest {
         assertThat(evidence().findings()).isEqualTo("""
                   orders-0 refuses writes with acks=all since +900 ms: its ISR [2] is smaller than min.insync.replicas 2; out of sync: broker 1 (killed) and broker 3
                   orders-0: records 7 to 8 are in the leader's log and not committed
-                  orders-0: read_committed consumers stop at offset 4 of 7, held up by transaction import, Ongoing since +300 ms
+                  orders-0: read_committed consumers stop at offset 4 of 7, held up by transaction import, Ongoing since +300 ms and not committed
                   Group billing had no member from +510 ms to +950 ms; its committed offsets were then: orders-0 at offset 3
                   Group billing has not read and committed everything: it lacks 4 records of orders-0 from offset 3
                   Done to the cluster: 4

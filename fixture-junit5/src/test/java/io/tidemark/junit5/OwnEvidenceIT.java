@@ -29,7 +29,7 @@ class OwnEvidenceIT {
         assertThat(failure.getSuppressed())
                 .singleElement()
                 .asString()
-                .contains("Broker 1 refuses connections.")
+                .contains("The brokers show no cause", "Broker 1 refuses connections.")
                 .doesNotContain("paused");
         assertThat(folder.resolve("io.tidemark.junit5.OwnEvidenceIT.TwoTests.second/cluster.html"))
                 .content()
@@ -57,12 +57,40 @@ class OwnEvidenceIT {
     void aClusterThatWasClosedInATryBlockHasItsRecordsAndItsCause() {
         Throwable failure = InnerRun.withEvidenceIn(folder, ClosesItsOwn.class).failure();
 
+        assertThat(failure.getSuppressed())
+                .as("without the unused cluster of the class")
+                .hasSize(1);
         assertThat(failure.getSuppressed()[0].getMessage())
                 .contains("What stands out:\n  seat-1 was sent to tickets-0", "injected by the test");
         assertThat(folder.resolve("io.tidemark.junit5.OwnEvidenceIT.ClosesItsOwn.fails/cluster.txt"))
                 .content()
                 .contains("Records of tickets-0", "seat-2")
                 .doesNotContain("The evidence lacks");
+    }
+
+    @Test
+    void aBrokerThatAnEarlierTestHasKilledExplainsNoWrongValue() {
+        Throwable failure = InnerRun.withEvidenceIn(folder, AfterAKill.class).failure();
+
+        assertThat(failure.getSuppressed()[0].getMessage())
+                .contains("The brokers show no cause")
+                .doesNotContain("under-replicated");
+    }
+
+    @KafkaCluster(brokers = 2, topics = @Topic(name = "notes"))
+    @TestMethodOrder(MethodOrderer.MethodName.class)
+    static class AfterAKill {
+        @Test
+        void first(Cluster cluster) {
+            cluster.broker(2).kill();
+            assertThat(cluster.partition("notes", 0)).eventually().hasIsr(1);
+        }
+
+        @Test
+        void second(Cluster cluster, Producer<String, String> producer) throws Exception {
+            producer.send(new ProducerRecord<>("notes", "Third")).get();
+            assertThat(cluster.topic("notes")).hasValues("third");
+        }
     }
 
     @KafkaCluster

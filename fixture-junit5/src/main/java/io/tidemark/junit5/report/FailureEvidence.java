@@ -194,8 +194,10 @@ public final class FailureEvidence implements Consumer<Cluster> {
                         + Secrets.UNKNOWN.hide(e.toString());
                 LOG.warn("Cannot collect the evidence of a failed test", e);
             }
-            failure.addSuppressed(ClusterEvidence.of(state));
-            showInGradle(state);
+            if (!state.isEmpty()) {
+                failure.addSuppressed(ClusterEvidence.of(state));
+                showInGradle(state);
+            }
         }
         beforeEnd.clear();
         closed.clear();
@@ -247,6 +249,7 @@ public final class FailureEvidence implements Consumer<Cluster> {
                 : Evidence.of(cluster, title, failure, Duration.ofNanos(System.nanoTime() - start));
     }
 
+    /** Returns an empty text for an unused cluster beside one that the test has closed. */
     private String tell(Cluster cluster, int number, Throwable failure) {
         Evidence early = beforeEnd.get(cluster);
         Evidence evidence =
@@ -260,6 +263,13 @@ public final class FailureEvidence implements Consumer<Cluster> {
         }
         cause = cause.or(() -> EvidenceBrief.causeOf(evidence));
         String findings = evidence.findings();
+        if (number > 0
+                && !closed.isEmpty()
+                && !closed.contains(cluster)
+                && findings.isEmpty()
+                && evidence.clients().isEmpty()) {
+            return "";
+        }
         ParallelTests.Run known = run;
         Written files = write(evidence, cluster, fileName);
         String warning =
@@ -274,7 +284,10 @@ public final class FailureEvidence implements Consumer<Cluster> {
         } else {
             state = evidence.description().lines().findFirst().orElse("") + "\n";
         }
-        return (findings.isEmpty() ? "\n" : "\nWhat stands out:\n" + findings) + warning + state + files.text();
+        String heading = EvidenceBrief.hasCause(evidence)
+                ? "\nWhat stands out:\n"
+                : "\nThe brokers show no cause. What else has happened:\n";
+        return (findings.isEmpty() ? "\n" : heading + findings) + warning + state + files.text();
     }
 
     /** Cuts the middle, because the services and the schedule of faults come after the partitions. */
