@@ -80,11 +80,11 @@ class LoggedErrorsIT {
     }
 
     @Test
-    void theErrorOfAnEarlierTestIsNoCauseAndThenThreeLinesAreAdded() {
+    void theErrorOfAnEarlierTestIsNoCauseAndThenFourLinesAreAdded() {
         Throwable failure = InnerRun.withEvidenceIn(folder, InTurn.class).failure();
 
         assertThat(evidenceOf(failure).lines())
-                .hasSize(3)
+                .hasSize(4)
                 .first()
                 .asString()
                 .contains("nothing in it explains the failure");
