@@ -279,9 +279,8 @@ final class ConfigChanges {
                 records.add(record(resource, name, null));
             }
         }
-        // As in Kafka, a broker's config gets a record even for its current value. The broker then loads a changed file
-        // of
-        // keys again (KAFKA-14136), and the controller empties the ELR for min.insync.replicas.
+        // As in Kafka, a broker's config gets a record even for its current value. The broker then loads a changed
+        // file of keys again (KAFKA-14136), and the controller empties the ELR for min.insync.replicas.
         wanted.forEach((name, value) -> {
             if (changed.containsKey(name) || (resource.type() == ConfigResource.BROKER && named.contains(name))) {
                 records.add(record(resource, name, value));

@@ -101,16 +101,16 @@ public final class LogProducers {
     }
 
     /**
-     * Rebuilds the state after the log was opened. As in Kafka, it ends with a snapshot, and a log whose records are all
-     * deleted has no producers.
+     * Rebuilds the state after the log was opened. As in Kafka, it has only what a snapshot at the log end offset tells, also
+     * after a crash, and a log whose records are all deleted has no producers.
      */
     void onOpened(long logStartOffset, long logEndOffset) throws IOException {
         rebuild(logEndOffset);
         if (logStartOffset == logEndOffset) {
             states.clear();
-        } else if (!states.isEmpty() && snapshots.newest() < logEndOffset) {
-            writeSnapshot(logEndOffset);
         }
+        writeSnapshotIfBehind(logEndOffset);
+        states.reduceToSnapshot();
     }
 
     /**
@@ -124,6 +124,13 @@ public final class LogProducers {
         } else if (logStartOffset > 0 && segments.hasFiles()) {
             states.clear();
             snapshots.replay(states, segments.byBaseOffset(), logStartOffset);
+        }
+        writeSnapshotIfBehind(logEndOffset);
+    }
+
+    private void writeSnapshotIfBehind(long logEndOffset) throws IOException {
+        if (!states.isEmpty() && snapshots.newest() < logEndOffset) {
+            writeSnapshot(logEndOffset);
         }
     }
 

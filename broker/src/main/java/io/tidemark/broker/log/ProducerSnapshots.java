@@ -13,7 +13,6 @@ import io.tidemark.broker.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -23,17 +22,11 @@ import org.jspecify.annotations.Nullable;
  * Manages the producer snapshots of a log ({@code .snapshot} files) and rebuilds the producers' state from them and the
  * log.
  *
- * <p>A snapshot has only the last batch of each producer, but a producer may resend any of its last five. So the state
- * is rebuilt from an older snapshot, or from the log's start, by reading up to {@link #REPLAY_BYTES} of the log again.
- * If the log is not larger than that, the rebuilt state is the same as before the restart; otherwise it is what Kafka
- * would restore. The newest snapshot is read too, because compaction may have removed some producers' batches from the
- * log.
+ * <p>As in Kafka, the state is that of the newest snapshot and the batches after it. A snapshot has only the last batch of each
+ * producer, so the retry of an earlier one is no longer recognized.
  */
 public final class ProducerSnapshots {
     private static final NodeLog LOG = NodeLog.of(ProducerSnapshots.class);
-
-    /** The most bytes of log that are read again to restore batches that producers may resend. */
-    private static final long REPLAY_BYTES = 16L * 1024 * 1024;
 
     private static final int CHUNK_BYTES = 8 * 1024;
 
@@ -152,7 +145,7 @@ public final class ProducerSnapshots {
     }
 
     private long startOfReplay(NavigableMap<Long, LogSegment> segments) {
-        long from = startOfReplayForRepeats(segments);
+        long from = Math.max(newest(), segments.firstKey());
         for (LogSegment segment : segments.values()) {
             if (segment.indexes().needsTransactionRebuild()) {
                 // A transaction that this segment's markers abort may have begun in an earlier segment.
@@ -161,26 +154,6 @@ public final class ProducerSnapshots {
             }
         }
         return from;
-    }
-
-    private long startOfReplayForRepeats(NavigableMap<Long, LogSegment> segments) {
-        long first = segments.firstKey();
-        long bytes = 0;
-        long oldestInReach = -1;
-        for (Map.Entry<Long, LogSegment> entry : segments.descendingMap().entrySet()) {
-            bytes += entry.getValue().sizeInBytes();
-            if (bytes > REPLAY_BYTES) {
-                break;
-            }
-            if (entry.getKey() == first || offsets.contains(entry.getKey())) {
-                oldestInReach = entry.getKey();
-            }
-        }
-        if (oldestInReach >= 0) {
-            return oldestInReach;
-        }
-        Long newest = offsets.isEmpty() ? null : offsets.last();
-        return newest == null || newest < first ? first : newest;
     }
 
     /** Reads a snapshot. If the file is damaged, it is deleted and the result is empty. */

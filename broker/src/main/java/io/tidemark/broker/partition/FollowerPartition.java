@@ -13,6 +13,7 @@ public final class FollowerPartition {
     private final int leaderId;
     private final int leaderEpoch;
     private long highWatermark;
+    private boolean hasGivenUp;
 
     /**
      * Creates the state when this broker becomes a follower.
@@ -77,17 +78,21 @@ public final class FollowerPartition {
             return new FollowerEffect.Truncate(leaderEndOffset);
         }
         if (leaderStartOffset > logEndOffset) {
-            return restartAt(leaderStartOffset);
+            // The start offset counts as committed. Otherwise this replica, once it is the leader, would return
+            // offsets below its log.
+            highWatermark = leaderStartOffset;
+            return new FollowerEffect.TruncateFully(leaderStartOffset);
         }
         return new FollowerEffect.ContinueFetching();
     }
 
-    /** Gives up the local log, and continues at the leader's log start offset. */
-    public FollowerEffect restartAt(long leaderStartOffset) {
-        // The start offset counts as committed. Otherwise this replica, once it is the leader, would return
-        // offsets below its log.
-        highWatermark = leaderStartOffset;
-        return new FollowerEffect.TruncateFully(leaderStartOffset);
+    /** Fetches nothing more in this leader epoch. Kafka's follower does that with a batch that does not fit its log. */
+    public void giveUp() {
+        hasGivenUp = true;
+    }
+
+    public boolean hasGivenUp() {
+        return hasGivenUp;
     }
 
     /**

@@ -34,13 +34,17 @@ final class FollowerLog {
     /**
      * Appends records from the leader, and then applies its high watermark and log start offset.
      *
-     * @return false if the disk failed
+     * @return false if the disk failed, or if the follower has given up
      * @throws CorruptBatchException if the records are corrupt; nothing was appended
      */
     boolean append(ByteBuf batches, long leaderHighWatermark, long leaderLogStartOffset) {
-        if (leaderLogStartOffset == log.logEndOffset()
-                && endsWithinFirstOf(batches)
-                && !perform(follower.restartAt(leaderLogStartOffset))) {
+        if (leaderLogStartOffset == log.logEndOffset() && endsWithinFirstOf(batches)) {
+            LOG.error(
+                    "Stopped fetching {} until its next leader epoch: the log has diverged, and ends at {}, within the first"
+                            + " batch of its leader. To recover, reassign the replica to another broker",
+                    partition.topicPartition(),
+                    log.logEndOffset());
+            follower.giveUp();
             return false;
         }
         try {
@@ -69,7 +73,9 @@ final class FollowerLog {
      */
     private boolean endsWithinFirstOf(ByteBuf nextBatches) {
         Iterator<RecordBatch> next = RecordBatches.of(nextBatches).iterator();
-        return log.sizeInBytes() > 0 && next.hasNext() && next.next().baseOffset() < log.logEndOffset();
+        return log.logStartOffset() < log.logEndOffset()
+                && next.hasNext()
+                && next.next().baseOffset() < log.logEndOffset();
     }
 
     /** Truncates the log at the offset where it diverges from the leader's log. Returns false if the disk failed. */

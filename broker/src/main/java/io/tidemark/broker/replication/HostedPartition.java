@@ -158,7 +158,7 @@ public final class HostedPartition {
 
     /** Returns the follower's state, or null if this broker is not a follower. */
     @Nullable
-    FollowerPartition follower() {
+    public FollowerPartition follower() {
         return role instanceof Role.Following following && !isOffline ? following.follower() : null;
     }
 

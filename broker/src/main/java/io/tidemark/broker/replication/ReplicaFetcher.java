@@ -7,6 +7,7 @@ import io.tidemark.broker.doors.NodeDoors;
 import io.tidemark.broker.fetch.ClientFetchSession;
 import io.tidemark.broker.fetch.FetchItem;
 import io.tidemark.broker.journal.NodeLog;
+import io.tidemark.broker.partition.FollowerPartition;
 import io.tidemark.broker.partition.LeaderEpochEnd;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.BufferRecords;
@@ -282,12 +283,15 @@ final class ReplicaFetcher {
             return;
         }
         boolean isGood = error == ErrorCode.NONE && take(partition, data);
+        FollowerPartition follower = partition.follower();
         if (isGood) {
             followedPartition.onSuccess();
             followedPartition.isBehind(partition.logEndOffset() < data.highWatermark());
             if (data.records() != null) {
                 throttle.record(partition.topicPartition(), data.records().sizeInBytes(), clock.monotonicMs());
             }
+        } else if (follower != null && follower.hasGivenUp()) {
+            unfollow(partition.id());
         } else {
             LOG.debug("Fetch of {} from broker {} failed: {}", partition.topicPartition(), leaderId, error);
             followedPartition.onError(clock.monotonicMs());

@@ -68,7 +68,7 @@ final class ReplicaFetchers {
     void follow(HostedPartition partition) {
         unfollow(partition);
         FollowerPartition follower = partition.follower();
-        if (follower == null) {
+        if (follower == null || follower.hasGivenUp()) {
             return;
         }
         ReplicaFetcher fetcher = fetcher(follower.leaderId());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.ByteBuf;
+import io.tidemark.broker.log.producer.ActiveProducer;
 import io.tidemark.broker.log.producer.ProducerSnapshot;
 import io.tidemark.broker.log.producer.ProducerState;
 import io.tidemark.broker.protocol.ErrorCode;
@@ -112,22 +113,41 @@ class ProducerStatesTest {
     }
 
     @Test
-    void theStateAfterAnyRestartIsTheOneBefore() throws IOException {
+    void theStateAfterAnyRestartIsTheOneBeforeWithOnlyTheLastBatches() throws IOException {
         try (LogBench bench = LogBench.in(folder, "internal.segment.bytes", "500")) {
             for (int i = 0; i < 30; i++) {
                 bench.produce(9, 0, i, 1);
                 bench.produce(10 + i, 1, 0, 1);
             }
             openTransaction(bench, 100, 0);
-            List<ProducerState> before = bench.log.producers().states().all();
+            List<ActiveProducer> before = bench.log.producers().active();
             long stable = bench.log.lastStableOffset(bench.log.logEndOffset());
 
             bench.restart();
-            assertThat(bench.log.producers().states().all()).isEqualTo(before);
+            assertThat(bench.log.producers().active()).isEqualTo(before);
             bench.crash();
-            assertThat(bench.log.producers().states().all()).isEqualTo(before);
+            assertThat(bench.log.producers().active()).isEqualTo(before);
             assertThat(bench.log.lastStableOffset(bench.log.logEndOffset())).isEqualTo(stable);
-            assertThat(bench.produce(9, 0, 26, 1).duplicate()).isTrue();
+            assertThat(bench.produce(9, 0, 29, 1).duplicate()).isTrue();
+            assertRejected(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, () -> bench.produce(9, 0, 28, 1));
+        }
+    }
+
+    @Test
+    void aTruncationKeepsTheBatchesFromTheSnapshotOfTheOneBefore() throws IOException {
+        try (LogBench bench = LogBench.in(folder)) {
+            for (int i = 0; i < 4; i++) {
+                bench.produce(9, 0, i, 1);
+            }
+            bench.log.truncateTo(3);
+            assertThat(bench.produce(9, 0, 0, 1).duplicate()).isTrue();
+            bench.produce(9, 0, 3, 1);
+            bench.produce(9, 0, 4, 1);
+
+            bench.log.truncateTo(4);
+
+            assertThat(bench.produce(9, 0, 2, 1).duplicate()).isTrue();
+            assertRejected(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, () -> bench.produce(9, 0, 1, 1));
         }
     }
 

@@ -68,9 +68,9 @@ class RecoveryCostTest {
 
             // A second pass would read 61 bytes of each of 1,100 batches.
             assertThat(bytesRead - bench.log.sizeInBytes()).isBetween(0L, 2_000L);
-            assertThat(bench.produce(9, 0, sequence - 5, 1).firstOffset())
+            assertThat(bench.produce(9, 0, sequence - 1, 1).firstOffset())
                     .as("the offset of a batch that is sent again")
-                    .isEqualTo(sequence - 5);
+                    .isEqualTo(sequence - 1);
         }
     }
 

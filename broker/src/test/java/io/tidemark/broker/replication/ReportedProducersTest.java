@@ -154,9 +154,10 @@ class ReportedProducersTest {
         cluster.elect(ORDERS, 1, List.of(1, 2));
         cluster.time().runFor(1_000);
 
-        assertThat(offset(produce(1, 2, false)))
-                .as("retry of the oldest of the last five batches")
-                .isEqualTo(2);
+        assertThat(offset(produce(1, 6, false))).as("retry of the last batch").isEqualTo(6);
+        assertThat(error(produce(1, 5, false)))
+                .as("retry of an earlier batch, which no snapshot has")
+                .isEqualTo(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER);
         assertThat(error(produce(1, 7, false))).isEqualTo(ErrorCode.NONE);
         assertThat(cluster.node(1).hosted(ORDERS).logEndOffset()).isEqualTo(8);
     }

@@ -355,6 +355,7 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
      * Repairs what Kafka leaves to an operator. A partition without a leader gets an unclean election if its ISR and
      * ELR are empty and no last known leader is left. A reassignment that both adds and removes a replica is cancelled.
      * {@code min.insync.replicas} is lowered if it exceeds the number of replicas, which stops all writes before Kafka 3.7.
+     * A follower that has stopped fetching is removed.
      */
     private void operate() {
         for (PartitionModel model : oracle.existingPartitions()) {
@@ -369,6 +370,15 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
                     && decided.lastKnownElr().isEmpty()) {
                 model.isUncleanElectionAsked = true;
                 admin.electUncleanly(model.name.topic(), model.name.partition());
+            }
+            List<Integer> givenUp = oracle.givenUp(model);
+            if (!givenUp.isEmpty()) {
+                admin.reassign(
+                        model.name.topic(),
+                        model.name.partition(),
+                        decided.replicas().stream()
+                                .filter(id -> !givenUp.contains(id))
+                                .toList());
             }
             if (featureConfigs.isBefore("3.7") && decided != null && hasTooFewReplicas(model)) {
                 admin.configure(

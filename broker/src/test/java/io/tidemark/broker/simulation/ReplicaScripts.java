@@ -129,7 +129,7 @@ final class ReplicaScripts {
         assertThat(former.log().producers().active()).hasSize(1);
     }
 
-    /** After an unclean election, a follower ends at the leader's log start offset, which lies within a batch. */
+    /** After an unclean election, a follower ends at the leader's log start offset, which lies within a batch. It gives up, as in Kafka. */
     static void followerEndsWithinFirstBatch(World world) {
         Stage stage = new Stage(world, 1, Map.of());
         PartitionModel partition = stage.create(TOPIC, List.of(1, 2), Map.of("unclean.leader.election.enable", "true"));
@@ -151,9 +151,12 @@ final class ReplicaScripts {
                 .isEqualTo(stage.replica(2, partition).logStartOffset());
 
         stage.fabric.heal();
-        stage.awaitIsr(partition, 1, 2);
+        stage.await(
+                "the follower gives up", () -> stage.oracle.givenUp(partition).equals(List.of(1)));
 
-        assertThat(follower.logEndOffset()).isEqualTo(4);
+        assertThat(follower.logEndOffset()).isEqualTo(2);
+        stage.admin.reassign(TOPIC, 0, List.of(2, 3));
+        stage.awaitIsr(partition, 2, 3);
     }
 
     /** A broker learns in one step that its replica was removed and added again. It must report the directory again. */

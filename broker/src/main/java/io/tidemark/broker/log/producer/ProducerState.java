@@ -162,6 +162,12 @@ public final class ProducerState {
         }
     }
 
+    void keepLastBatch() {
+        while (batches.size() > 1) {
+            batches.removeFirst();
+        }
+    }
+
     private void remember(Batch batch) {
         if (batches.size() == REMEMBERED_BATCHES) {
             batches.removeFirst();

@@ -37,6 +37,12 @@ public final class ProducerStates {
         uncommitted.clear();
     }
 
+    /** Forgets what a snapshot lacks: all but the last batch of each producer, and which markers are not committed yet. */
+    public void reduceToSnapshot() {
+        states.values().forEach(ProducerState::keepLastBatch);
+        uncommitted.clear();
+    }
+
     /** Adds the producers of a snapshot. */
     public void restore(Collection<ProducerState> restored) {
         for (ProducerState state : restored) {

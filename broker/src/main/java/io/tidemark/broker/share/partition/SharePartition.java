@@ -122,7 +122,7 @@ public final class SharePartition {
                 deliveries, firstDeliveries, limit, settings, memberId, nowMs + settings.lockDurationMs());
         long next = Math.max(fetchOffset, startOffset);
         for (FetchedBatch batch : batches) {
-            if (acquisition.isComplete()) {
+            if (acquisition.isComplete() || (batch.firstOffset() >= endOffset && isFull(settings))) {
                 break;
             }
             archiveMissing(next, batch.firstOffset());
@@ -133,6 +133,8 @@ public final class SharePartition {
             long first = Math.max(batch.firstOffset(), startOffset);
             next = batch.lastOffset() + 1;
             if (batch.isAborted()) {
+                // As in Kafka, the start offset passes these records only after the next stored change.
+                // If they take all record locks, there is none, and the group stops.
                 archive(first, batch.lastOffset());
                 continue;
             }
@@ -142,11 +144,6 @@ public final class SharePartition {
                 deliveries.set(endOffset, newFirst - 1, Delivery.of(RecordState.ARCHIVED, (short) 0));
                 endOffset = acquisition.acquireNew(newFirst, batch.lastOffset()) + 1;
             }
-        }
-        // As in Kafka, the start offset passes aborted records only after the next stored change. There may be none if
-        // they take up all room for records in flight.
-        if (isFull(settings) && acquisition.acquired().isEmpty()) {
-            advanceStart();
         }
         return acquisition.acquired();
     }

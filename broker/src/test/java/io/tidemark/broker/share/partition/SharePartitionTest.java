@@ -321,6 +321,23 @@ class SharePartitionTest {
     }
 
     @Test
+    void abortedRecordsTakeRecordLocksUntilTheNextStoredChange() {
+        List<FetchedBatch> log = List.of(
+                new FetchedBatch(0, 0, false),
+                new FetchedBatch(1, 99, true),
+                new FetchedBatch(100, 199, true),
+                new FetchedBatch(200, 200, false));
+        share.acquire("a", 0, log, ANY, SETTINGS, nowMs);
+        share.onStored(acknowledge("a", 0, 0, Acknowledgement.ACCEPT), true);
+        assertThat(share.fetchOffset(SETTINGS)).isEqualTo(100);
+
+        assertThat(share.acquire("a", 100, log.subList(2, 4), ANY, SETTINGS, nowMs))
+                .isEmpty();
+
+        assertThat(share.fetchOffset(SETTINGS)).isEqualTo(SharePartition.NOTHING_TO_FETCH);
+    }
+
+    @Test
     void nextLeaderContinuesFromTheStoredState() {
         SharePartition next = new SharePartition(
                 3,

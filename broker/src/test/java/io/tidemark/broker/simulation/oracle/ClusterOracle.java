@@ -6,6 +6,7 @@ import io.tidemark.broker.coordinator.CoordinatorPartition;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.metadata.TopicImage;
+import io.tidemark.broker.partition.FollowerPartition;
 import io.tidemark.broker.replication.HostedPartition;
 import io.tidemark.broker.replication.HostedPartitions;
 import io.tidemark.broker.simulation.world.CheckFamily;
@@ -197,6 +198,37 @@ public final class ClusterOracle {
             throw new InvariantViolation("[INV-30] Client " + client + " got OUT_OF_ORDER_SEQUENCE_NUMBER for " + values
                     + " of " + model + ", although its producer has lost no records");
         }
+    }
+
+    /**
+     * Returns the brokers whose follower has stopped fetching, because its log ends within the first batch of its leader's
+     * (Kafka's {@code AbstractFetcherThread.markPartitionFailed}). Only a log that has diverged ends there.
+     */
+    public List<Integer> givenUp(PartitionModel model) {
+        List<Integer> brokers = new ArrayList<>();
+        for (int broker : model.decided == null ? List.<Integer>of() : model.decided.replicas()) {
+            HostedPartition replica = replica(broker, model);
+            FollowerPartition follower = replica == null ? null : replica.follower();
+            if (follower != null && follower.hasGivenUp() && follower.leaderEpoch() == model.decided.leaderEpoch()) {
+                if (!model.logStarts.contains(replica.logEndOffset())) {
+                    throw new InvariantViolation("[progress] Broker " + broker + " has stopped fetching " + model
+                            + " at " + replica.logEndOffset() + ", where no log has started");
+                }
+                brokers.add(broker);
+            }
+        }
+        return brokers;
+    }
+
+    /**
+     * Returns whether a replica may take a marker above its high watermark for committed. A snapshot does not tell which
+     * markers were not committed yet (Kafka's {@code ProducerStateManager.loadFromSnapshot}).
+     */
+    public boolean mayTakeMarkerForCommitted(int broker, HostedPartition replica) {
+        return model(replica.id().topicId(), replica.id().partition())
+                .seenOn(broker)
+                .producers
+                .mayComeFromSnapshot(replica.highWatermark());
     }
 
     /** Returns whether the controller has taken a partition from a broker, which may not know that yet. */

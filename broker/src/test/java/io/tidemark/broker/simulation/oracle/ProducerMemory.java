@@ -17,8 +17,8 @@ import java.util.BitSet;
 final class ProducerMemory {
     private final BitSet lacking = new BitSet();
 
-    /** The highest offset at which the local log has started when the state was rebuilt. */
-    private long rebuiltFrom;
+    /** The offset of the snapshot from which the state was rebuilt is not above this one. */
+    private long snapshotOffset;
 
     private long startOffset;
     private int latestEpoch = -1;
@@ -32,7 +32,11 @@ final class ProducerMemory {
      * (Kafka's {@code ProducerStateManager.writeSnapshot}).
      */
     boolean mayMissRetry(long offset) {
-        return mayLack(offset) || offset < rebuiltFrom;
+        return mayLack(offset) || mayComeFromSnapshot(offset);
+    }
+
+    boolean mayComeFromSnapshot(long offset) {
+        return offset < snapshotOffset;
     }
 
     /**
@@ -48,7 +52,7 @@ final class ProducerMemory {
                 || log.localStartOffset() > seen.endOffset
                 || isRestartedAtItsEnd(model, seen, replica);
         if (isRebuilt) {
-            rebuiltFrom = Math.max(rebuiltFrom, log.localStartOffset());
+            snapshotOffset = log.logEndOffset();
             lacking.set(0, (int) Math.max(startOffset, log.logStartOffset()));
             if (log.config().tiered()) {
                 // The snapshot may be that of another replica (Kafka's TierStateMachine.buildProducerSnapshotFile).

@@ -80,6 +80,9 @@ final class PartitionTransactions {
         Span open;
     }
 
+    /** The highest last stable offset of a replica that may have taken an uncommitted marker for committed. */
+    long exposedBelow;
+
     PartitionTransactions(TopicPartition name, Listener listener) {
         this.name = name;
         this.listener = listener;

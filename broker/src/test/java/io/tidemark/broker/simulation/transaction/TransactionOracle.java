@@ -186,6 +186,9 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
             return;
         }
         if (offset >= log.lastStableOffset(log.end())) {
+            if (offset < log.exposedBelow) {
+                return;
+            }
             throw new InvariantViolation("[INV-40] Client " + client + " read " + value + " at offset " + offset
                     + " of " + partition + ", but the last stable offset is " + log.lastStableOffset(log.end()));
         }
@@ -198,7 +201,9 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
     @Override
     public void onLatest(int client, TopicPartition partition, long offset) {
         PartitionTransactions log = logs.get(partition);
-        if (log != null && !oracle.hasLost(partition) && offset > log.lastStableOffset(log.end())) {
+        if (log != null
+                && !oracle.hasLost(partition)
+                && offset > Math.max(log.exposedBelow, log.lastStableOffset(log.end()))) {
             throw new InvariantViolation("[INV-41] Client " + client + " got the latest offset of " + partition + " as "
                     + offset + ", but the last stable offset is " + log.lastStableOffset(log.end()));
         }
@@ -360,7 +365,9 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         boolean isAllKnown = highWatermark == log.end();
         long expected = log.lastStableOffset(log.end());
         long told = replica.lastStableOffset();
-        if (isAllKnown ? told != expected : told > expected) {
+        if (told > expected && oracle.mayTakeMarkerForCommitted(node.id(), replica)) {
+            log.exposedBelow = Math.max(log.exposedBelow, told);
+        } else if (isAllKnown ? told != expected : told > expected) {
             throw new InvariantViolation("[INV-42] The last stable offset of " + log + " on broker " + node.id()
                     + " is " + told + ", but the log that is committed up to " + log.end() + " gives " + expected);
         }
