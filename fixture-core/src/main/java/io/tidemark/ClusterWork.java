@@ -2,10 +2,10 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.LocalClients;
-import io.tidemark.inspection.LostCommits;
 import io.tidemark.inspection.TransactionInspection;
 import io.tidemark.quiet.ExtraWaits;
 import io.tidemark.quiet.FirstLag;
+import io.tidemark.quiet.GroupReading;
 import io.tidemark.quiet.Obstacle;
 import io.tidemark.quiet.ProcessingProof;
 import io.tidemark.quiet.ProofScope;
@@ -93,8 +93,9 @@ public final class ClusterWork {
 
     /** Returns the lag of a group in the partitions in which its next consumer starts below the committed offset. */
     public static SortedMap<String, Long> lagBehindLostCommits(Cluster cluster, GroupState group) {
-        SortedMap<String, Long> lag = LostCommits.nextStarts(
-                        cluster.members(), cluster.members().view(), group)
+        SortedMap<String, Long> lag = new GroupReading(
+                        cluster.members(), cluster.members().view(), () -> ClusterAccount.of(cluster))
+                .nextStarts(group)
                 .orElseThrow(() -> new IllegalStateException("the coordinator of the group has just changed"));
         lag.replaceAll((name, start) -> cluster.group(group.groupId()).lagFrom(name, start));
         return lag;

@@ -335,7 +335,7 @@ public abstract sealed class InspectableCluster permits Cluster {
         if (settling().await(Selection.all()).hasTopic(InternalTopics.TRANSACTION_STATE)) {
             settling().awaitTransactions();
         }
-        return new QuietCheck(members(), ClusterWork.localClients(self()));
+        return new QuietCheck(members(), ClusterWork.localClients(self()), () -> ClusterAccount.of(self()));
     }
 
     /** Returns the current state of the cluster: its nodes and all partitions. */

@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
 import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.Producer;
@@ -71,6 +72,38 @@ class StateAfterFaultsIT {
 
         commit("billing", new OffsetAndMetadata(2, Optional.of(orders.leaderEpoch()), ""));
         assertThat(cluster.group("billing")).hasNoLag();
+    }
+
+    @Test
+    void commitBeyondTheLogEndWithoutALeaderEpochHasTheLagThatTheNextConsumerReads() throws Exception {
+        send("book");
+        stallFollower();
+        try (Consumer<String, String> fromEnd = consumer("audit", "latest")) {
+            fromEnd.assign(List.of(ORDERS));
+            assertThat(fromEnd.position(ORDERS)).isEqualTo(1);
+            send("pen");
+            assertThat(fromEnd.poll(Duration.ofSeconds(30))).hasSize(1);
+            fromEnd.commitSync(Map.of(ORDERS, new OffsetAndMetadata(2)));
+        }
+        commit("billing", new OffsetAndMetadata(2));
+
+        electFollower();
+
+        assertThat(cluster.group("audit")).eventually().hasNoLag();
+        assertThat(cluster.group("billing")).eventually().hasLag(1);
+        assertThat(cluster.group("billing").lag()).containsEntry("orders-0", 0L);
+        assertThat(cluster.unfinishedWork())
+                .anyMatch(work -> work.contains("group billing"))
+                .noneMatch(work -> work.contains("group audit"));
+        try (Consumer<String, String> next = consumer("billing", "earliest")) {
+            next.subscribe(List.of("orders"));
+            assertThat(next.poll(Duration.ofSeconds(30)))
+                    .extracting(ConsumerRecord::value)
+                    .containsExactly("book");
+            assertThat(cluster.group("billing"))
+                    .as("with a member that has read all")
+                    .hasNoLag();
+        }
     }
 
     @Test
@@ -174,6 +207,14 @@ class StateAfterFaultsIT {
                 cluster.clients().consumer(String.class, String.class, Map.of("group.id", groupId))) {
             consumer.commitSync(Map.of(ORDERS, offset));
         }
+    }
+
+    private Consumer<String, String> consumer(String groupId, String reset) {
+        return cluster.clients()
+                .consumer(
+                        String.class,
+                        String.class,
+                        Map.of("group.id", groupId, "auto.offset.reset", reset, "enable.auto.commit", "false"));
     }
 
     private void finishOne() {

@@ -228,7 +228,9 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
 
     /**
      * Verifies that the group has no more records to read. A partition with a committed offset counts from there, or from
-     * where the next consumer goes back to if a truncation has removed the records that the commit stands for.
+     * where the next consumer goes back to if a truncation has removed the records that the commit stands for. A commit
+     * beyond the log end without a leader epoch counts from the log start, unless a member has the partition or the group was seen
+     * to use {@code auto.offset.reset=latest}.
      *
      * <p>In a partition without one, a record counts until its consumer has got it and has polled again. So this fails for a group
      * that has joined and hangs. It passes with a warning for one that reads everything and does not commit; {@link #hasCommitted}

@@ -62,7 +62,7 @@ final class GroupLag {
                                                     + (lag.behindLostCommits().isEmpty()
                                                             ? ""
                                                             : "; the commits in " + lag.behindLostCommits()
-                                                                    + " are for records that a truncation has removed, so the next consumer goes back"));
+                                                                    + " are for records that a truncation has removed or that never existed, so the next consumer goes back"));
                         },
                         lag -> records == 0 ? adviceOn((Lag) lag) : "")
                 .reporting(lag -> records == 0 ? new Mismatch.Absent("") : null);

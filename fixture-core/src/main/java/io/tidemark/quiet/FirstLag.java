@@ -56,7 +56,7 @@ public record FirstLag(SortedMap<String, Long> uncommitted, SortedMap<String, Lo
                 throw new IllegalStateException(partition.name() + " has no leader that is ready");
             }
         }
-        GroupReading reading = new GroupReading(nodes, view);
+        GroupReading reading = new GroupReading(nodes, view, () -> account);
         SubscribedGroup subscribed = new SubscribedGroup(surveyed.state(), topics);
         GroupTrail trail = new GroupTrail(surveyed.state(), account);
         Map<String, Long> starts = trail.starts(view.partitions());

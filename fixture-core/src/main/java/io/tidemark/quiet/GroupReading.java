@@ -1,5 +1,6 @@
 package io.tidemark.quiet;
 
+import io.tidemark.account.Account;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.inspection.GroupSurvey;
 import io.tidemark.inspection.LostCommits;
@@ -15,6 +16,7 @@ import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.TransactionOutcome;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -23,16 +25,19 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Compares what the groups have committed with the logs of the partitions. */
-final class GroupReading {
+public final class GroupReading {
     private final ClusterNodes nodes;
     private final ClusterView view;
+    private final Supplier<Account> accounts;
     private final Map<String, PartitionState> partitions;
 
     /** @param view the logs; the groups are read later, so a record that a group has finished is in the logs */
-    GroupReading(ClusterNodes nodes, ClusterView view) {
+    public GroupReading(ClusterNodes nodes, ClusterView view, Supplier<Account> accounts) {
+        this.accounts = accounts;
         this.nodes = nodes;
         this.view = view;
         this.partitions =
@@ -85,7 +90,7 @@ final class GroupReading {
         }
         // The offsets count only if the coordinator has told their leader epochs.
         Map<String, Long> offsets = new TreeMap<>(group.committed());
-        LostCommits.nextStarts(nodes, view, group).ifPresentOrElse(offsets::putAll, offsets::clear);
+        nextStarts(group).ifPresentOrElse(offsets::putAll, offsets::clear);
         for (String name : names) {
             // The tasks of a streams group and deleted topics are no partitions.
             PartitionState partition = partitions.get(name);
@@ -98,6 +103,12 @@ final class GroupReading {
                 }
             }
         }
+    }
+
+    /** See {@link LostCommits#nextStarts}. */
+    public Optional<SortedMap<String, Long>> nextStarts(GroupState group) {
+        return LostCommits.nextStarts(
+                nodes, view, group, partition -> new GroupTrail(group, accounts.get()).resetsToEnd(partition));
     }
 
     private SortedSet<String> partitionsOf(SubscribedGroup subscribed) {

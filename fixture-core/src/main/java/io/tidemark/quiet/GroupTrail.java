@@ -72,6 +72,15 @@ record GroupTrail(GroupState group, Account account, Set<String> readAnonymously
                 .toList();
     }
 
+    /** Returns true if the last consumer that had no usable offset for a partition has begun at its end. */
+    boolean resetsToEnd(PartitionState partition) {
+        return seeks(nameOf(partition)).stream()
+                .map(Seek::origin)
+                .filter(origin -> origin == Seek.Origin.LATEST || origin == Seek.Origin.EARLIEST)
+                .reduce((earlier, later) -> later)
+                .equals(Optional.of(Seek.Origin.LATEST));
+    }
+
     /** Returns the newest leader epoch of today's log that a client could read at a moment; -1 for none. */
     int newestLeaderEpoch(String clientId, When when, PartitionState partition) {
         return account.client(clientId).newestLeaderEpoch(when, nameOf(partition), partition.topicId());

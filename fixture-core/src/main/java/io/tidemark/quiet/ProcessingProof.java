@@ -84,7 +84,7 @@ public final class ProcessingProof {
         checkLogs(before, read);
         open.addAll(steps.withoutCoordinator(before, before));
         open.addAll(steps.absent(groups, allGroups));
-        GroupReading reading = new GroupReading(nodes, before);
+        GroupReading reading = new GroupReading(nodes, before, () -> account);
         Map<SubscribedGroup, GroupWork> work = new LinkedHashMap<>();
         for (SubscribedGroup group : groups) {
             // The coordinator would wait for a paused broker.

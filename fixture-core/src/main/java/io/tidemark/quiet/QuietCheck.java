@@ -1,5 +1,7 @@
 package io.tidemark.quiet;
 
+import io.tidemark.account.Account;
+import io.tidemark.account.AccountKeeper;
 import io.tidemark.broker.faults.control.BrokerCommand.WatchClients;
 import io.tidemark.broker.faults.network.ClientActivity;
 import io.tidemark.broker.types.InternalTopics;
@@ -20,6 +22,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Finds out whether all applications have finished their work.
@@ -42,7 +45,16 @@ public final class QuietCheck {
 
     private final LocalClients local;
 
+    private final Supplier<Account> accounts;
+
+    /** @deprecated Use the other form, which knows where the consumers begin. */
+    @Deprecated
     public QuietCheck(ClusterNodes nodes, LocalClients local) {
+        this(nodes, local, () -> new AccountKeeper(System::currentTimeMillis).copy());
+    }
+
+    public QuietCheck(ClusterNodes nodes, LocalClients local, Supplier<Account> accounts) {
+        this.accounts = accounts;
         this.local = local;
         this.nodes = nodes;
     }
@@ -65,7 +77,7 @@ public final class QuietCheck {
         ClusterView view = nodes.view();
         List<String> open = new ArrayList<>(ofNodes(nodes));
         open.addAll(ofPartitions(view));
-        List<GroupWork> groups = new GroupReading(nodes, view).groups();
+        List<GroupWork> groups = new GroupReading(nodes, view, accounts).groups();
         groups.stream().filter(counts).forEach(group -> open.addAll(OpenWork.ofGroup(group)));
         TransactionInspection.unfinished(nodes)
                 .forEach((id, state) -> open.add("transaction " + id + " is not complete (" + state + ")"));
