@@ -83,7 +83,8 @@ final class Player {
                 stage.onEach(
                         step,
                         partition -> writes.idempotent(partition, step.number(), step.kind() == Step.Kind.WRITE_OLD));
-            case WRITE_AGAIN -> stage.onEach(step, partition -> writes.again(partition, step.number()));
+            case WRITE_AGAIN -> stage.onEach(step, partition -> writes.again(partition, step.number(), 1));
+            case WRITE_EARLIER_AGAIN -> stage.onEach(step, partition -> writes.again(partition, step.number(), 2));
             case TRANSACT -> stage.onEach(step, transactions::write);
             case COMMIT, ABORT ->
                 stage.onEach(step, partition -> transactions.end(partition, step.kind() == Step.Kind.COMMIT));
@@ -114,7 +115,7 @@ final class Player {
                                 Boolean.toString(isAllowed)));
             }
             case DELETE_RECORDS -> stage.onEach(step, partition -> deleteRecords(partition, step.number()));
-            case CONSUME -> Reading.consume(stage, step);
+            case CONSUME, CONSUME_WITHOUT_EPOCH -> Reading.consume(stage, step);
         };
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
@@ -50,8 +51,7 @@ final class Reading {
                         .forEach(record -> Objects.requireNonNull(read.get(new TopicPartition(record.topic(), 0)))
                                 .add(record.offset()));
                 return led.entrySet().stream()
-                        .allMatch(each -> consumer.position(each.getKey())
-                                >= each.getValue().lastStableOffset().orElseThrow());
+                        .allMatch(each -> isAtEnd(each.getValue(), consumer.position(each.getKey())));
             });
             led.forEach((name, partition) -> {
                 List<Long> offsets = Objects.requireNonNull(read.get(name));
@@ -61,9 +61,24 @@ final class Reading {
                     checkAssertions(stage, partition, commits.get(name), offsets.size());
                 }
             });
-            consumer.commitSync();
+            if (step.kind() == Step.Kind.CONSUME) {
+                consumer.commitSync();
+            } else {
+                consumer.commitSync(led.keySet().stream()
+                        .collect(Collectors.toMap(
+                                name -> name, name -> new OffsetAndMetadata(consumer.position(name)))));
+            }
         }
         return results;
+    }
+
+    /** A consumer beyond the log end has yet to reset its position. */
+    private static boolean isAtEnd(PartitionState partition, long position) {
+        return position >= partition.lastStableOffset().orElseThrow()
+                && position
+                        <= partition
+                                .logEndOffset(partition.leader().orElseThrow())
+                                .orElseThrow();
     }
 
     private static void checkAssertions(

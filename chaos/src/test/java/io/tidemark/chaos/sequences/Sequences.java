@@ -37,9 +37,9 @@ final class Sequences {
             case CLUSTER_MIN_ISR -> new Step(kind, List.of(1 + random.nextInt(2)), List.of());
             case WRITE -> new Step(kind, List.of(random.nextInt(3) - 1), topics(60, random));
             case WRITE_TO_ISOLATED -> new Step(kind, broker, topics(60, random));
-            case WRITE_IDEMPOTENT, WRITE_AGAIN, WRITE_OLD ->
+            case WRITE_IDEMPOTENT, WRITE_AGAIN, WRITE_EARLIER_AGAIN, WRITE_OLD ->
                 new Step(kind, List.of(random.nextBoolean() ? 1 : -1), topics(50, random));
-            case TRANSACT, COMMIT, ABORT, ELECT_PREFERRED, ELECT_UNCLEAN, CONSUME ->
+            case TRANSACT, COMMIT, ABORT, ELECT_PREFERRED, ELECT_UNCLEAN, CONSUME, CONSUME_WITHOUT_EPOCH ->
                 new Step(kind, List.of(), topics(60, random));
             case TIME_OUT -> new Step(kind, List.of(), topics(25, random));
             case TOPIC_MIN_ISR -> new Step(kind, List.of(random.nextInt(4)), topics(35, random));

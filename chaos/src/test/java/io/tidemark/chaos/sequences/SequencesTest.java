@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SequencesTest {
     @Test
     void generatesEveryKindOfStep() {
-        assertThat(Sequences.generate(1, 600)).extracting(Step::kind).contains(Step.Kind.values());
+        assertThat(Sequences.generate(1, 2_000)).extracting(Step::kind).contains(Step.Kind.values());
     }
 
     @Test

@@ -54,9 +54,7 @@ final class Settlement {
         unchangedSinceNanos = System.nanoTime();
         Duration pause = Duration.ofMillis(stage.isKafka ? 100 : 10);
         if (!Wait.upTo(PATIENCE, "the partitions to settle").every(pause).until(() -> isSettled(expected))) {
-            partitions.stream()
-                    .filter(partition -> !isSettled(partition))
-                    .forEach(partition -> givenUp.add(leadership(partition)));
+            noteGivenUp();
             facts = Facts.of(stage, partitions);
         }
         stage.partitions = partitions;
@@ -78,13 +76,19 @@ final class Settlement {
                 .filter(partition -> !partition.topic().startsWith("__"))
                 .sorted((one, other) -> one.topic().compareTo(other.topic()))
                 .toList();
-        if (!partitions.stream()
-                .allMatch(partition -> isSettled(partition) || givenUp.contains(leadership(partition)))) {
-            unchangedSinceNanos = System.nanoTime();
-            return false;
-        }
         if (!partitions.toString().equals(before.toString())) {
             unchangedSinceNanos = System.nanoTime();
+        }
+        if (!partitions.stream()
+                .allMatch(partition -> isSettled(partition) || givenUp.contains(leadership(partition)))) {
+            // If a follower of Kafka has given up, Tidemark's need not show the same for all of the patience.
+            if (expected == null
+                    || startNanos - unchangedSinceNanos < QUIET_WATERMARK.toNanos()
+                    || !partitions.stream().allMatch(partition -> isSettled(partition) || endsAtLogStart(partition))
+                    || !Facts.of(stage, partitions).equals(expected)) {
+                return false;
+            }
+            noteGivenUp();
         }
         Duration quiet = partitions.stream().anyMatch(this::mayCommit) ? QUIET_WATERMARK : QUIET;
         if (expected == null && startNanos - unchangedSinceNanos < quiet.toNanos()) {
@@ -104,6 +108,20 @@ final class Settlement {
         return expected == null
                 || facts.equals(expected)
                 || startNanos - unchangedSinceNanos > 4 * QUIET_WATERMARK.toNanos();
+    }
+
+    private void noteGivenUp() {
+        partitions.stream()
+                .filter(partition -> !isSettled(partition))
+                .forEach(partition -> givenUp.add(leadership(partition)));
+    }
+
+    /** Returns true if a follower outside the ISR ends where the log of its leader starts. */
+    private static boolean endsAtLogStart(PartitionState partition) {
+        return partition.logStartOffset().orElse(0) > 0
+                && partition.followers().stream()
+                        .anyMatch(id -> !partition.isr().contains(id)
+                                && partition.logEndOffset(id).equals(partition.logStartOffset()));
     }
 
     private static String leadership(PartitionState partition) {

@@ -26,6 +26,8 @@ record Step(Kind kind, List<Integer> numbers, List<Integer> topics) {
         WRITE_IDEMPOTENT(6),
         /** Sends the last batch of the idempotent producer again. */
         WRITE_AGAIN(4),
+        /** Sends the batch before the last one again. */
+        WRITE_EARLIER_AGAIN(4),
         /** Writes a batch of the idempotent producer with a timestamp of 1970. */
         WRITE_OLD(3),
         /** Writes in a transaction, which stays open. Topics with an even number use version 2 of transactions. */
@@ -45,7 +47,9 @@ record Step(Kind kind, List<Integer> numbers, List<Integer> topics) {
         /** Names how many offsets below the high watermark are kept. */
         DELETE_RECORDS(4),
         /** Reads with a consumer of a group, and commits. */
-        CONSUME(7);
+        CONSUME(5),
+        /** The same with commits that name no leader epoch. */
+        CONSUME_WITHOUT_EPOCH(4);
 
         final int weight;
 

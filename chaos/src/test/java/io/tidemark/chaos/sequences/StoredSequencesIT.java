@@ -26,7 +26,7 @@ class StoredSequencesIT {
         Trace kafka = Trace.read(file);
 
         assertThat(kafka.steps()).isNotEmpty();
-        assertThat(kafka.unlistedDifferencesOf(Player.onTidemark(kafka)))
+        assertThat(kafka.differencesOf(Player.onTidemark(kafka)))
                 .as("the differences from %s", file)
                 .isEmpty();
     }

@@ -29,16 +29,6 @@ record Trace(List<Step> steps, List<SortedMap<String, String>> states) {
             return Stage.number(fact);
         }
 
-        /** Returns true for the listed departure: Kafka's follower stays where Tidemark's has started anew and caught up. */
-        boolean isListed() {
-            if (!fact.contains(" log on ") || expected.equals(NONE) || actual.equals(NONE)) {
-                return false;
-            }
-            String[] kafkas = expected.split("\\.\\.| ", -1);
-            String[] ours = actual.split("\\.\\.| ", -1);
-            return !kafkas[0].equals(kafkas[1]) && ours[0].equals(kafkas[1]) && !ours[0].equals(ours[1]);
-        }
-
         @Override
         public String toString() {
             return "after step " + (index + 1) + ", " + fact + " is [" + actual + "], and on Kafka [" + expected + "]";
@@ -61,13 +51,6 @@ record Trace(List<Step> steps, List<SortedMap<String, String>> states) {
             }
         }
         return differences;
-    }
-
-    /** Returns the differences that {@code departures.md} does not list. */
-    List<Difference> unlistedDifferencesOf(Trace actual) {
-        return differencesOf(actual).stream()
-                .filter(difference -> !difference.isListed())
-                .toList();
     }
 
     private static List<String> changed(Map<String, String> one, Map<String, String> other) {

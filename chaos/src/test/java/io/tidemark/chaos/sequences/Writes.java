@@ -15,6 +15,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,7 +30,7 @@ final class Writes {
 
     private final Stage stage;
     private final Map<String, Sequence> next = new ConcurrentHashMap<>();
-    private final Map<String, Sequence> last = new ConcurrentHashMap<>();
+    private final Map<String, List<Sequence>> appended = new ConcurrentHashMap<>();
 
     /** What identifies a batch of a producer. */
     record Sequence(long producerId, int producerEpoch, int first) {
@@ -63,7 +64,8 @@ final class Writes {
         Sequence sequence = next.getOrDefault(partition.topic(), new Sequence(IDEMPOTENT_ID, 0, 0));
         String answer = send(partition, acks, sequence, isOld ? OLD_TIMESTAMP_MS : System.currentTimeMillis());
         if (!sequence.after(answer).equals(sequence)) {
-            last.put(partition.topic(), sequence);
+            appended.computeIfAbsent(partition.topic(), topic -> new ArrayList<>())
+                    .add(sequence);
         }
         // Like Kafka's producer, this one goes on with a new epoch after its records were lost.
         next.put(
@@ -74,9 +76,12 @@ final class Writes {
         return answer;
     }
 
-    String again(PartitionState partition, int acks) {
-        Sequence sequence = last.get(partition.topic());
-        return sequence == null ? NOT_SENT : send(partition, acks, sequence, System.currentTimeMillis());
+    /** @param back 1 for the last batch, 2 for the one before it */
+    String again(PartitionState partition, int acks, int back) {
+        List<Sequence> batches = appended.getOrDefault(partition.topic(), List.of());
+        return batches.size() < back
+                ? NOT_SENT
+                : send(partition, acks, batches.get(batches.size() - back), System.currentTimeMillis());
     }
 
     private String send(PartitionState partition, int acks, Sequence sequence, long timestampMs) {
