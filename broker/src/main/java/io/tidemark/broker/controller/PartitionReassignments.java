@@ -96,11 +96,19 @@ final class PartitionReassignments {
         }
         Reassignment wanted = Reassignment.between(partition.replicas(), target);
         // As in Kafka, a request that adds or removes no replicas keeps those that an earlier one adds or removes.
-        return builder.assignment(new Reassignment(
+        PartitionChangeRecord record = builder.assignment(new Reassignment(
                         wanted.replicas(),
                         wanted.removing().isEmpty() ? partition.removingReplicas() : wanted.removing(),
                         wanted.adding().isEmpty() ? partition.addingReplicas() : wanted.adding()))
                 .build();
+        if (record != null && record.leader() >= 0 && !partition.replicas().contains(record.leader())) {
+            // Kafka's controller fails here, because it looks for the log directory of that broker's replica.
+            throw new Rejection(
+                    ErrorCode.UNKNOWN_SERVER_ERROR,
+                    "The reassignment would elect broker " + record.leader() + ", which is in the ELR but has no"
+                            + " replica; elect a leader first");
+        }
+        return record;
     }
 
     private @Nullable PartitionChangeRecord cancel(
