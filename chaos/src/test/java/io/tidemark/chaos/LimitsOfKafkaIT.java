@@ -22,6 +22,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ShareConsumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
@@ -112,6 +113,27 @@ class LimitsOfKafkaIT {
 
         chaos.stop(2).restart(2);
         assertThat(orders).eventually(PATIENCE).hasIsr(1, 2).hasLogEndOffset(1, 3);
+    }
+
+    @Test
+    void truncatedFollowerKeepsDeletedRecordsUntilThePartitionChanges() throws Exception {
+        assertThat(write(orders, new RecordBatchBuilder(), 2)).isEqualTo(ErrorCode.NONE);
+        chaos.replicationOf(2).topic("orders").stall();
+        cluster.clients()
+                .producer(String.class, String.class, Map.of("acks", "1"))
+                .send(new ProducerRecord<>("orders", "lost"))
+                .get();
+        chaos.stop(1);
+        assertThat(orders).eventually(PATIENCE).hasLeader(2).hasIsr(2).hasHighWatermark(2);
+        deleteOrdersBefore(1);
+        chaos.restart(1);
+        assertThat(orders).eventually(PATIENCE).hasIsr(1, 2);
+        awaitFetchesFromBroker2();
+
+        chaos.stop(2);
+
+        assertThat(orders).eventually(PATIENCE).hasLeader(1).hasHighWatermark(2);
+        assertThat(orders.logStartOffset()).isZero();
     }
 
     @Test

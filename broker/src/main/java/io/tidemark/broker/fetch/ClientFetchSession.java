@@ -73,6 +73,11 @@ public final class ClientFetchSession {
         startAnew(sessionId);
     }
 
+    /** Returns whether the last response has opened or continued a session. */
+    public boolean isOpen() {
+        return sessionId != FetchSession.NO_SESSION;
+    }
+
     private void startAnew(int closedSessionId) {
         sessionId = closedSessionId;
         sessionEpoch = FetchSession.OPENING_EPOCH;

@@ -14,6 +14,11 @@ public interface FetchContext {
     /** Returns the partitions to read, in order. */
     List<FetchItem> items();
 
+    /** Returns the log start offset in the session's last response for a partition, or -1. */
+    default long toldLogStartOffset(FetchItem item) {
+        return -1;
+    }
+
     /**
      * Creates the response, and records in the session what it contains. Called once.
      *

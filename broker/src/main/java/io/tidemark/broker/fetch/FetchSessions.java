@@ -247,6 +247,12 @@ public final class FetchSessions {
         }
 
         @Override
+        public long toldLogStartOffset(FetchItem item) {
+            SessionPartition known = session.partition(item);
+            return known == null ? -1 : known.toldLogStartOffset();
+        }
+
+        @Override
         public List<FetchItem> items() {
             return items;
         }

@@ -20,6 +20,10 @@ final class SessionPartition {
         return item;
     }
 
+    long toldLogStartOffset() {
+        return toldLogStartOffset;
+    }
+
     void update(FetchItem newItem) {
         item = newItem;
     }
@@ -48,13 +52,11 @@ final class SessionPartition {
     }
 
     /**
-     * Returns whether the response is ahead of what the reader has. A reader may not have applied an earlier response,
-     * because it was lost or had a diverging epoch, so the offsets in the reader's own request count.
+     * Returns whether the high watermark is ahead of the reader's. A reader may not have applied an earlier response,
+     * because it was lost or had a diverging epoch, so the one in the reader's own request counts.
      */
     private boolean isAhead(FetchResponse.PartitionData data) {
-        boolean isFollower = item.logStartOffset() >= 0;
-        return data.highWatermark() > item.highWatermark()
-                || (isFollower && data.logStartOffset() > item.logStartOffset());
+        return data.highWatermark() > item.highWatermark();
     }
 
     static boolean hasRecords(FetchResponse.PartitionData data) {

@@ -1,7 +1,9 @@
 package io.tidemark.broker.replication;
 
 import io.tidemark.broker.fetch.FetchItem;
+import io.tidemark.broker.protocol.message.FetchResponse;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a fetcher for one of its partitions. */
 final class FollowedPartition {
@@ -15,6 +17,11 @@ final class FollowedPartition {
     private boolean awaitsDisk;
     private boolean isMovedToRemote;
     private boolean isBehind = true;
+
+    /** The leader's offsets in the last response, if that had a diverging epoch. */
+    private @Nullable LeaderOffsets atDivergence;
+
+    private record LeaderOffsets(long highWatermark, long logStartOffset) {}
 
     FollowedPartition(HostedPartition partition, int leaderEpoch, long maxBackoffMs) {
         this.partition = partition;
@@ -78,7 +85,29 @@ final class FollowedPartition {
         notBeforeMs = Long.MIN_VALUE;
     }
 
+    void onDivergence(FetchResponse.PartitionData data) {
+        atDivergence = new LeaderOffsets(data.highWatermark(), data.logStartOffset());
+    }
+
+    /**
+     * Returns whether a response only repeats the offsets of the one with the diverging epoch. Kafka's follower does not apply
+     * them there, and its fetch session does not repeat them. So it keeps its log start offset until the partition changes,
+     * and has deleted records if it becomes the leader before. Tidemark's fetcher opens new sessions more often.
+     */
+    boolean repeatsDivergence(FetchResponse.PartitionData data) {
+        boolean isEmpty = data.records() == null || data.records().sizeInBytes() == 0;
+        if (!isEmpty || !new LeaderOffsets(data.highWatermark(), data.logStartOffset()).equals(atDivergence)) {
+            forgetDivergence();
+        }
+        return atDivergence != null;
+    }
+
+    void forgetDivergence() {
+        atDivergence = null;
+    }
+
     void onError(long nowMs) {
+        forgetDivergence();
         notBeforeMs = nowMs + backoff.next();
     }
 

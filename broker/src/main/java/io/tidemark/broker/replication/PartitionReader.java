@@ -150,8 +150,8 @@ public final class PartitionReader {
     }
 
     /**
-     * Returns true if a waiting fetch has to be answered even without records: because of an error, a new high
-     * watermark or a new log start offset.
+     * Returns true if a waiting fetch has to be answered even without records: because of an error, a divergence
+     * or a new high watermark.
      */
     public boolean hasUpdateWithoutRecords(Reader reader, FetchItem item) {
         if (partition.check(item.currentLeaderEpoch(), reader.needsLeader()) != ErrorCode.NONE || !isWithinLog(item)) {
@@ -165,7 +165,6 @@ public final class PartitionReader {
         return (isFollower
                         && item.highWatermark() < Math.min(partition.highWatermark(), item.fetchOffset())
                         && events.announcesHighWatermark(partition))
-                || (isFollower && item.logStartOffset() >= 0 && item.logStartOffset() < partition.logStartOffset())
                 || divergence(item) != null;
     }
 

@@ -198,6 +198,7 @@ final class ReplicaFetcher {
         }
         underWay = null;
         session.onFailure();
+        followed.values().forEach(FollowedPartition::forgetDivergence);
         long waitMs = linkBackoff.next();
         LOG.debug("Fetch from broker {} failed; retrying in {} ms", leaderId, waitMs, cause);
         sendLater(waitMs);
@@ -282,7 +283,7 @@ final class ReplicaFetcher {
             followedPartition.isMovedToRemote(true);
             return;
         }
-        boolean isGood = error == ErrorCode.NONE && take(partition, data);
+        boolean isGood = error == ErrorCode.NONE && take(followedPartition, data);
         FollowerPartition follower = partition.follower();
         if (isGood) {
             followedPartition.onSuccess();
@@ -298,7 +299,8 @@ final class ReplicaFetcher {
         }
     }
 
-    private boolean take(HostedPartition partition, FetchResponse.PartitionData data) {
+    private boolean take(FollowedPartition followedPartition, FetchResponse.PartitionData data) {
+        HostedPartition partition = followedPartition.partition();
         FollowerLog log = partition.followerLog();
         if (log == null) {
             return false;
@@ -306,10 +308,14 @@ final class ReplicaFetcher {
         LeaderEpochEnd diverging = new LeaderEpochEnd(
                 data.divergingEpoch().epoch(), data.divergingEpoch().endOffset());
         if (diverging.leaderEpoch() >= 0 || diverging.endOffset() >= 0) {
+            followedPartition.onDivergence(data);
             return log.truncateToDivergence(diverging);
         }
+        long logStartOffset = followedPartition.repeatsDivergence(data) && session.isOpen()
+                ? partition.logStartOffset()
+                : data.logStartOffset();
         try {
-            return log.append(bytes(data.records()), data.highWatermark(), data.logStartOffset());
+            return log.append(bytes(data.records()), data.highWatermark(), logStartOffset);
         } catch (CorruptBatchException | IOException e) {
             LOG.warn(
                     "Broker {} sent corrupt records of {} at offset {}; fetching them again: {}",

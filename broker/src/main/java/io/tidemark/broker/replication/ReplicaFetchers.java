@@ -68,13 +68,22 @@ final class ReplicaFetchers {
     void follow(HostedPartition partition) {
         unfollow(partition);
         FollowerPartition follower = partition.follower();
-        if (follower == null || follower.hasGivenUp()) {
+        if (follower == null || follower.hasGivenUp() || isLeaving(partition)) {
             return;
         }
         ReplicaFetcher fetcher = fetcher(follower.leaderId());
         if (fetcher != null) {
             fetcher.follow(partition, follower.leaderEpoch());
         }
+    }
+
+    /** As in Kafka, a broker that shuts down does not follow its successor, and so truncates only after its restart. */
+    private boolean isLeaving(HostedPartition partition) {
+        BrokerRegistration self = image.cluster().broker(brokerId);
+        return self != null
+                && self.inControlledShutdown()
+                && self.epoch() == brokerEpoch.getAsLong()
+                && !partition.registration().isr().contains(brokerId);
     }
 
     void unfollow(HostedPartition partition) {

@@ -152,6 +152,21 @@ class ProducerStatesTest {
     }
 
     @Test
+    void aBatchThatWasCopiedTwiceIsADuplicateOfTheOlderCopy() throws IOException {
+        try (LogBench bench = LogBench.in(folder)) {
+            for (long offset = 0; offset < 2; offset++) {
+                ByteBuf batch = new RecordBatchBuilder()
+                        .producer(9, (short) 0, 0)
+                        .add(NOW, null, LogBench.bytes("v"))
+                        .build();
+                bench.log.appendAsFollower(batch.setLong(0, offset), 0, NOW);
+            }
+
+            assertThat(bench.produce(9, 0, 0, 1).firstOffset()).isZero();
+        }
+    }
+
+    @Test
     void aProducerOutlivesItsRecords() throws IOException {
         try (LogBench bench = LogBench.in(folder, "internal.segment.bytes", "200")) {
             bench.produce(9, 0, 0, 1);

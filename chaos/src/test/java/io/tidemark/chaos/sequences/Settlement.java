@@ -81,10 +81,9 @@ final class Settlement {
         }
         if (!partitions.stream()
                 .allMatch(partition -> isSettled(partition) || givenUp.contains(leadership(partition)))) {
-            // If a follower of Kafka has given up, Tidemark's need not show the same for all of the patience.
+            // If a follower of Kafka has stayed behind, Tidemark's need not do so for all of the patience.
             if (expected == null
                     || startNanos - unchangedSinceNanos < QUIET_WATERMARK.toNanos()
-                    || !partitions.stream().allMatch(partition -> isSettled(partition) || endsAtLogStart(partition))
                     || !Facts.of(stage, partitions).equals(expected)) {
                 return false;
             }
@@ -114,14 +113,6 @@ final class Settlement {
         partitions.stream()
                 .filter(partition -> !isSettled(partition))
                 .forEach(partition -> givenUp.add(leadership(partition)));
-    }
-
-    /** Returns true if a follower outside the ISR ends where the log of its leader starts. */
-    private static boolean endsAtLogStart(PartitionState partition) {
-        return partition.logStartOffset().orElse(0) > 0
-                && partition.followers().stream()
-                        .anyMatch(id -> !partition.isr().contains(id)
-                                && partition.logEndOffset(id).equals(partition.logStartOffset()));
     }
 
     private static String leadership(PartitionState partition) {

@@ -159,7 +159,8 @@ final class FetchOperation implements DelayedOperation {
                 return true;
             }
             if (preferredReplica(partition, item) != ReadReplicas.HERE
-                    || partition.reader().hasUpdateWithoutRecords(reader, item)) {
+                    || partition.reader().hasUpdateWithoutRecords(reader, item)
+                    || hasNewLogStart(partition, item)) {
                 return true;
             }
             hasRecords = hasRecords
@@ -167,6 +168,13 @@ final class FetchOperation implements DelayedOperation {
                             && partition.reader().hasRecordsFor(reader, item));
         }
         return hasRecords && (params.minBytes() == 1 || hasEnough());
+    }
+
+    private boolean hasNewLogStart(HostedPartition partition, FetchItem item) {
+        return reader instanceof Reader.Follower
+                && item.logStartOffset() >= 0
+                && partition.logStartOffset() > item.logStartOffset()
+                && partition.logStartOffset() != fetch.toldLogStartOffset(item);
     }
 
     /** Loads the remote records of all partitions at the same time, and returns whether some are still missing. */

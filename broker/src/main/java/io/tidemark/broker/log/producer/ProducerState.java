@@ -4,7 +4,6 @@ import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.Sequences;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one idempotent producer in a log: its epoch, its last five batches, and its open transaction. */
@@ -129,14 +128,16 @@ public final class ProducerState {
         return last == null ? NO_OFFSET : last.lastOffset();
     }
 
-    /** Returns the remembered batch that has the same sequence numbers and epoch as the given one, or null. */
+    /**
+     * Returns the remembered batch that has the same sequence numbers and epoch as the given one, or null. If a leader that did
+     * not know the producer has appended it a second time, the older one counts, as in Kafka.
+     */
     @Nullable
     Batch duplicateOf(RecordBatch batch) {
         if (batch.producerEpoch() != epoch) {
             return null;
         }
-        for (Iterator<Batch> newestFirst = batches.descendingIterator(); newestFirst.hasNext(); ) {
-            Batch known = newestFirst.next();
+        for (Batch known : batches) {
             if (known.baseSequence() == batch.baseSequence() && known.lastSequence() == batch.lastSequence()) {
                 return known;
             }
