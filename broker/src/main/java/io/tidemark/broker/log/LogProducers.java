@@ -110,6 +110,7 @@ public final class LogProducers {
             states.clear();
         }
         writeSnapshotIfBehind(logEndOffset);
+        pruneSnapshots();
         states.reduceToSnapshot();
     }
 

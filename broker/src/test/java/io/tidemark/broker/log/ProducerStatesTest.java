@@ -152,6 +152,21 @@ class ProducerStatesTest {
     }
 
     @Test
+    void aStartDeletesTheSnapshotOfTheStartBefore() throws IOException {
+        try (LogBench bench = LogBench.in(folder)) {
+            bench.produce(9, 0, 0, 1);
+            bench.produce(9, 0, 1, 1);
+            bench.crash();
+            bench.produce(9, 0, 2, 1);
+            bench.crash();
+
+            bench.log.truncateTo(2);
+
+            assertThat(bench.produce(9, 0, 0, 1).duplicate()).isTrue();
+        }
+    }
+
+    @Test
     void aBatchThatWasCopiedTwiceIsADuplicateOfTheOlderCopy() throws IOException {
         try (LogBench bench = LogBench.in(folder)) {
             for (long offset = 0; offset < 2; offset++) {
