@@ -37,7 +37,7 @@ class SequencesBesideKafkaIT {
     private static void compare(String name, List<Step> steps) throws IOException {
         Trace kafka = Player.onKafka(steps);
         kafka.write(OUTPUT.resolve(name));
-        List<Trace.Difference> seen = kafka.differencesOf(Player.onTidemark(kafka));
+        List<Trace.Difference> seen = kafka.unlistedDifferencesOf(Player.onTidemark(kafka));
         System.out.println(name + ": "
                 + new TreeMap<>(steps.stream().collect(Collectors.groupingBy(Step::kind, Collectors.counting()))));
         seen.forEach(difference -> System.out.println(name + ": " + difference));
@@ -76,7 +76,7 @@ class SequencesBesideKafkaIT {
                 return false;
             }
             Trace kafka = Player.onKafka(shorter);
-            List<Trace.Difference> seen = kafka.differencesOf(Player.onTidemark(kafka)).stream()
+            List<Trace.Difference> seen = kafka.unlistedDifferencesOf(Player.onTidemark(kafka)).stream()
                     .filter(difference -> difference.topic() == topic)
                     .toList();
             return !confirmed(kafka, seen).isEmpty();

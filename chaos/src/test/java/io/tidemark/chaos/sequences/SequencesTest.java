@@ -30,6 +30,18 @@ class SequencesTest {
     }
 
     @Test
+    void excusesOnlyAnElrOfBrokersWithoutAReplica() {
+        assertThat(isListed("[4] isr [4] elr []", "[4] isr [4] elr [2]")).isTrue();
+        assertThat(isListed("[4, 2] isr [4] elr []", "[4, 2] isr [4] elr [2]")).isFalse();
+        assertThat(isListed("[4] isr [4] elr [2]", "[4] isr [4] elr []")).isFalse();
+        assertThat(isListed("[4] isr [] elr []", "[4] isr [4] elr [2]")).isFalse();
+    }
+
+    private static boolean isListed(String kafkas, String ours) {
+        return new Trace.Difference(0, "t01 replicas", kafkas, ours).isListed();
+    }
+
+    @Test
     void storedTraceKeepsItsFactsAndShowsTheFirstDifferenceOfEachTopic(@TempDir Path folder) throws IOException {
         List<Step> steps = Sequences.generate(1, 2);
         Trace kafka = new Trace(

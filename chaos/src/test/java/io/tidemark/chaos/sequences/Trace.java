@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,6 +21,7 @@ import java.util.stream.Stream;
  */
 record Trace(List<Step> steps, List<SortedMap<String, String>> states) {
     private static final String NONE = "-";
+    private static final Pattern REPLICAS = Pattern.compile("\\[(.+)] isr \\[.+] elr \\[(.+)]");
 
     /**
      * The first fact of a topic that differs between two traces.
@@ -27,6 +31,16 @@ record Trace(List<Step> steps, List<SortedMap<String, String>> states) {
     record Difference(int index, String fact, String expected, String actual) {
         int topic() {
             return Stage.number(fact);
+        }
+
+        /** Returns true for the listed departure: only brokers without a replica are in the ELR, and Kafka has emptied it. */
+        boolean isListed() {
+            Matcher ours = REPLICAS.matcher(actual);
+            return ours.matches()
+                    && expected.equals(actual.substring(0, ours.start(2)) + "]")
+                    && Collections.disjoint(
+                            List.of(ours.group(1).split(", ")),
+                            List.of(ours.group(2).split(", ")));
         }
 
         @Override
@@ -51,6 +65,13 @@ record Trace(List<Step> steps, List<SortedMap<String, String>> states) {
             }
         }
         return differences;
+    }
+
+    /** Returns the differences that {@code departures.md} does not list. */
+    List<Difference> unlistedDifferencesOf(Trace actual) {
+        return differencesOf(actual).stream()
+                .filter(difference -> !difference.isListed())
+                .toList();
     }
 
     private static List<String> changed(Map<String, String> one, Map<String, String> other) {
