@@ -72,9 +72,10 @@ final class Reading {
         return results;
     }
 
-    /** A consumer beyond the log end has yet to reset its position. */
+    /** A consumer outside the log has yet to reset its position. */
     private static boolean isAtEnd(PartitionState partition, long position) {
         return position >= partition.lastStableOffset().orElseThrow()
+                && position >= partition.logStartOffset().orElseThrow()
                 && position
                         <= partition
                                 .logEndOffset(partition.leader().orElseThrow())
