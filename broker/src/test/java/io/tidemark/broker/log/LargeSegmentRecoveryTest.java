@@ -49,9 +49,9 @@ class LargeSegmentRecoveryTest {
 
             assertThat(bench.log.logEndOffset()).isEqualTo(sequence);
             assertThat(index).hasBinaryContent(indexBefore);
-            assertThat(bench.produce(9, 0, sequence - 3, 1).firstOffset())
+            assertThat(bench.produce(9, 0, sequence - 1, 1).firstOffset())
                     .as("the offset of a batch that is sent again")
-                    .isEqualTo(sequence - 3);
+                    .isEqualTo(sequence - 1);
         }
     }
 
