@@ -58,7 +58,7 @@ public final class RunProperties {
 
     /** Warns of unknown system properties. It uses no logger, because a project may have no binding for it. */
     public static void warnOfUnknown() {
-        warnOfUnknown(System.getProperties().stringPropertyNames(), ProcessConsole::println);
+        warnOfUnknown(System.getProperties().stringPropertyNames(), line -> ProcessConsole.println(line));
     }
 
     /** Passes one line for each unknown name to the console, once in a JVM. */

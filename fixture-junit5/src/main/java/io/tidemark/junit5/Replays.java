@@ -43,6 +43,7 @@ public final class Replays implements AfterTestExecutionCallback {
     private static final String PROPERTY = "tidemark.replay";
     private static final String PATIENCE = "tidemark.replay.patience.seconds";
     private static final String NEEDS_CHAOS = "needs io.tidemark:tidemark-chaos on the test class path";
+    private static final String RECORDING = "recording";
     private static final Namespace NAMESPACE = Namespace.create(Replays.class);
 
     private record OfRun(Optional<TestReplayer> replayer) implements StoredResource {
@@ -64,7 +65,7 @@ public final class Replays implements AfterTestExecutionCallback {
     public static void beforeMethod(ExtensionContext context, Supplier<List<Cluster>> clusters) {
         Optional<Replay> annotation = annotationOf(context);
         if ((annotation.isEmpty() && !isOn(context))
-                || context.getStore(NAMESPACE).get(OfTest.class) != null
+                || context.getStore(NAMESPACE).get(RECORDING) != null
                 || context.getConfigurationParameter(Repetitions.IS_REPETITION).isPresent()) {
             return;
         }
@@ -75,21 +76,21 @@ public final class Replays implements AfterTestExecutionCallback {
                         + context.getRequiredTestMethod().getName()
                         + ", because it has @KillEverywhere. Give each annotation a test of its own");
             }
-            context.getStore(NAMESPACE).put(OfTest.class, new OfTest(Optional.empty()));
+            context.getStore(NAMESPACE).put(RECORDING, new OfTest(Optional.empty()));
         } else if (!known.isEmpty()) {
             Optional<TestReplayer> replayer = replayerOf(context);
             if (replayer.isEmpty() && annotation.isPresent()) {
                 throw new ExtensionConfigurationException("@Replay " + NEEDS_CHAOS);
             }
             context.getStore(NAMESPACE)
-                    .put(OfTest.class, new OfTest(replayer.map(one -> one.record(testOf(context, known, annotation)))));
+                    .put(RECORDING, new OfTest(replayer.map(one -> one.record(testOf(context, known, annotation)))));
         }
     }
 
     /** Replays a recorded test that has passed. It is no part of the method, so that {@code @Timeout} does not count it. */
     public static void afterMethod(ExtensionContext context) {
-        if (context.getStore(NAMESPACE).get(OfTest.class) instanceof OfTest test) {
-            context.getStore(NAMESPACE).put(OfTest.class, new OfTest(Optional.empty()));
+        if (context.getStore(NAMESPACE).get(RECORDING) instanceof OfTest test) {
+            context.getStore(NAMESPACE).put(RECORDING, new OfTest(Optional.empty()));
             try (test) {
                 if (context.getExecutionException().isEmpty()) {
                     test.recording().ifPresent(recording -> recording.replay(kindsOf(context), isStrict(context)));
@@ -101,7 +102,7 @@ public final class Replays implements AfterTestExecutionCallback {
     /** Keeps an annotated test from passing although nothing has recorded it. */
     @Override
     public void afterTestExecution(ExtensionContext context) {
-        if (context.getStore(NAMESPACE).get(OfTest.class) == null
+        if (context.getStore(NAMESPACE).get(RECORDING) == null
                 && context.getExecutionException().isEmpty()
                 && context.getConfigurationParameter(Repetitions.IS_REPETITION).isEmpty()) {
             throw new ExtensionConfigurationException("@Replay needs a cluster of Tidemark that runs before "

@@ -4,6 +4,7 @@ import io.tidemark.names.ProcessConsole;
 import io.tidemark.names.ReplayNotice;
 import io.tidemark.spi.TestReplayer;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,7 +28,8 @@ final class UnreplayedTests implements TestExecutionListener {
     }
 
     synchronized void begin(ConfigurationParameters parameters) {
-        isOn = parameters.get(ReplayNotice.PROPERTY).filter(ReplayNotice::isOn).isPresent();
+        Optional<String> value = parameters.get(ReplayNotice.PROPERTY);
+        isOn = value.isPresent() && ReplayNotice.isOn(value.get());
     }
 
     @Override

@@ -261,6 +261,14 @@ public final class ClusterOracle {
         return topic != null && hasLost(topic.id(), name.partition());
     }
 
+    /** Returns true if a leader has committed all records below the high watermark of a replica. */
+    public boolean isCommittedUpToItsWatermark(HostedPartition replica) {
+        return replica.highWatermark()
+                <= model(replica.id().topicId(), replica.id().partition())
+                        .committed
+                        .size();
+    }
+
     public boolean hasLost(Uuid topicId, int partition) {
         return model(topicId, partition).hasLost();
     }

@@ -82,12 +82,16 @@ final class ReplicaOracle {
                         + " is " + replica.lastStableOffset() + ", above its high watermark of " + highWatermark);
             }
             // A leader may commit records and lose its log directory in one task, which the oracle sees only after it.
-            boolean hasLed = isLeading || (seen.isLeading && !isNewEpoch && replica.isOffline());
-            boolean isDeposed = leaderEpoch < model.lineageEpoch();
+            // It may also commit and step down in one task. A new leader's high watermark reaches it only in a later
+            // one.
+            boolean hasJustLed = seen.isLeading && !isLeading && isNewEpoch && highWatermark > seen.highWatermark;
+            boolean hasLed = isLeading || hasJustLed || (seen.isLeading && !isNewEpoch && replica.isOffline());
+            int ledEpoch = hasJustLed ? seen.leaderEpoch : leaderEpoch;
+            boolean isDeposed = ledEpoch < model.lineageEpoch();
             if (hasLed && isDeposed && !model.isUnchecked()) {
                 // Until it learns of an unclean election, a leader commits with its own ISR, which its successor is not
                 // in (Kafka's Partition.maybeIncrementLeaderHW).
-                int from = model.inheritedFrom(leaderEpoch);
+                int from = model.inheritedFrom(ledEpoch);
                 model.lose(from, (int) highWatermark, model.values(replica, from, highWatermark));
             }
             if (!model.isUnchecked()) {

@@ -354,7 +354,10 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         PartitionTransactions log =
                 logs.computeIfAbsent(replica.topicPartition(), name -> new PartitionTransactions(name, new Spans()));
         long highWatermark = replica.highWatermark();
-        if (replica.isLeader() && highWatermark > log.end()) {
+        // A follower is the first to show committed records only if it has stepped down in the task that committed
+        // them.
+        if (highWatermark > log.end()
+                && (replica.isLeader() || (!replica.isOffline() && oracle.isCommittedUpToItsWatermark(replica)))) {
             log.read(replica, highWatermark);
         }
         if (replica.isOffline()) {
