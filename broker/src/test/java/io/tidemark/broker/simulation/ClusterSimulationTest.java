@@ -128,6 +128,15 @@ class ClusterSimulationTest {
         assertThat(outcome.hasLost()).isTrue();
     }
 
+    @Tag("long")
+    @Test
+    void aLeaderWithASlowDiskMayCommitAndStepDownInOneTask() {
+        ClusterSimulation.Outcome outcome = new ClusterSimulation("77310164+COMPACTION+DELETION+SLOW_DISK").run();
+
+        assertThat(outcome.isSound()).as(outcome.report()).isTrue();
+        assertThat(outcome.hasLost()).isTrue();
+    }
+
     /** This is the loss of the last replica standing, which KIP-966 ends. */
     @Test
     void withoutElrTheLastMemberOfTheIsrLeadsAgainAfterAPowerLoss() {
