@@ -58,6 +58,7 @@ final class CrashScript {
     final WrittenLog written;
     final List<String> steps = new ArrayList<>();
     final LogBench bench;
+    long endOffsetAtOpen;
     final boolean compacts;
     private final List<Long> segmentStarts = new ArrayList<>();
     private final RandomGenerator random;
@@ -223,6 +224,7 @@ final class CrashScript {
         bench.topicId = found.isZero() ? bench.topicId : found;
         bench.open();
         cleaner = startCleaner();
+        endOffsetAtOpen = bench.log.logEndOffset();
     }
 
     private LogCleaner startCleaner() {

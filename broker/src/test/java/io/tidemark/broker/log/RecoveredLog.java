@@ -200,7 +200,17 @@ final class RecoveredLog {
     private void checkProducers(List<WrittenLog.Batch> truth, CrashScript script, boolean forgot) {
         boolean whole = batches.isEmpty() || batches.get(0).baseOffset() == 0;
         if (whole && !script.compacts && log.logEndOffset() > 0 && !batches.isEmpty()) {
-            assertThat(log.producers().states().all()).as("producers").isEqualTo(replayed.all());
+            // An opened log knows only the last batch of each producer.
+            ProducerStates expected = replay(batches.stream()
+                    .filter(batch -> batch.baseOffset() < script.endOffsetAtOpen)
+                    .toList());
+            expected.reduceToSnapshot();
+            batches.stream()
+                    .filter(batch -> batch.baseOffset() >= script.endOffsetAtOpen)
+                    .map(WrittenLog.Batch::decoded)
+                    .forEach(
+                            batch -> expected.append(batch, batch.isControl() ? EndTransactionMarker.of(batch) : null));
+            assertThat(log.producers().states().all()).as("producers").isEqualTo(expected.all());
         }
         for (ProducerState expected : (forgot ? replayed : replay(truth)).all()) {
             ProducerState state = log.producers().states().state(expected.producerId());
