@@ -163,9 +163,12 @@ public final class ProducerState {
         }
     }
 
+    /** Keeps only the last batch, with the producer's last timestamp, since a snapshot stores no other. */
     void keepLastBatch() {
-        while (batches.size() > 1) {
-            batches.removeFirst();
+        Batch last = lastBatch();
+        batches.clear();
+        if (last != null) {
+            batches.add(new Batch(last.lastSequence(), last.lastOffset(), last.offsetDelta(), lastTimestamp));
         }
     }
 
