@@ -142,11 +142,25 @@ public final class Links {
             return Closeness.NONE;
         } else if (!checked.isEmpty() && isChecked(concern.records())) {
             return Closeness.RECORD;
+        } else if (cause.weight() == Cause.Weight.HARM
+                && concern.topics().stream().allMatch(this::isDeadEnd)) {
+            return Closeness.NONE;
         }
         // That nothing has happened in a topic is a result of whatever has gone wrong before it.
         boolean hasHappened =
                 cause.weight() == Cause.Weight.HARM || !concern.records().isEmpty();
         return hasHappened && concern.topics().contains(checked) ? Closeness.TOPIC : Closeness.INPUT;
+    }
+
+    /** Returns true for another topic that nobody reads while other input is read. Harm to its records cannot reach the checked topic. */
+    private boolean isDeadEnd(String topic) {
+        return !checked.isEmpty()
+                && account.hasAllWrites()
+                && existing.contains(topic)
+                && !failure.symptom.isAbout(topic)
+                && !carriers.contains(topic)
+                && !isRead(topic)
+                && used.stream().anyMatch(other -> !other.equals(checked) && isRead(other));
     }
 
     private Closeness ofClient(String id) {

@@ -249,6 +249,7 @@ final class ProducerCauses {
                         .add(new Copy(log.partition(), record))));
         return named.values().stream()
                 .filter(copies -> symptom.counts().isEmpty()
+                        && !symptom.message().contains("in any order")
                         && (symptom.message().contains("same order")
                                 || copies.stream()
                                                 .map(copy -> symptom.timesNamed(valueOf(copy.record())))

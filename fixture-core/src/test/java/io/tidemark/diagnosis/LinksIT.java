@@ -43,6 +43,31 @@ class LinksIT {
     }
 
     @Test
+    void aRefusedWriteToATopicThatNobodyReadsIsNoCauseIfOtherInputIsRead() {
+        write("audit", "x".repeat(500));
+        write("orders", "book");
+        Steps.read(scene.subscriber("billing-1"), 1);
+
+        assertThat(findingsWithout("9.99", "bills")).doesNotContain("MESSAGE_TOO_LARGE");
+        assertThat(findingsWithout("9.99", "audit")).contains("MESSAGE_TOO_LARGE");
+    }
+
+    @Test
+    void recordsInSeveralPartitionsAreNoCauseIfTheirOrderIsNotChecked() {
+        cluster.createTopic("events", topic -> topic.partitions(2));
+        Steps.sendAndForget(shop, new ProducerRecord<>("events", 0, "a", "first"));
+        Steps.sendAndForget(shop, new ProducerRecord<>("events", 1, "b", "second"));
+
+        Throwable ordered = catchThrowable(
+                () -> assertThat(List.of("second", "first")).containsExactly("first", "second"));
+        Throwable unordered =
+                catchThrowable(() -> assertThat(List.of("first")).containsExactlyInAnyOrder("first", "second"));
+
+        assertThat(findingsOf(ordered)).contains("only within a partition");
+        assertThat(findingsOf(unordered)).doesNotContain("only within a partition");
+    }
+
+    @Test
     void aLateConsumerCountsOnlyOnTheWayOfTheMissingRecord() {
         write("orders", "book");
         write("audit", "login");
