@@ -161,6 +161,9 @@ public final class TransactionCoordinator implements CoordinatorShard {
     }
 
     private ErrorCode producerFault(String transactionalId, long producerId, short producerEpoch) {
+        if (transactions.isBehind(transactionalId)) {
+            return ErrorCode.CONCURRENT_TRANSACTIONS;
+        }
         TransactionMetadata current = transactions.find(transactionalId);
         if (current == null || current.producerId() != producerId) {
             return ErrorCode.INVALID_PRODUCER_ID_MAPPING;
@@ -176,7 +179,7 @@ public final class TransactionCoordinator implements CoordinatorShard {
     public CommandResult<CoordinatorRecord, ProducerAnswer> end(EndTxn request, long newProducerId, long nowMs) {
         TransactionMetadata current = transactions.find(request.transactionalId());
         boolean isBusy = transactions.isBusy(request.transactionalId());
-        if (request.transactionalId().isEmpty() || current == null) {
+        if (request.transactionalId().isEmpty() || current == null || transactions.isBehind(request.transactionalId())) {
             return CommandResult.of(ProducerAnswer.failed(
                     request.transactionalId().isEmpty()
                             ? ErrorCode.INVALID_REQUEST

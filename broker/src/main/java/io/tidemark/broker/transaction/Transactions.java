@@ -54,6 +54,12 @@ final class Transactions {
         return entry != null && entry.inTransition;
     }
 
+    /** Returns true if the id has a loaded record above the high watermark, so its committed metadata may be older than what its producer was told. */
+    boolean isBehind(String transactionalId) {
+        Entry entry = byId.get(transactionalId);
+        return entry != null && entry.loaded != null;
+    }
+
     /** Returns the committed metadata of all ids. */
     Collection<TransactionMetadata> all() {
         return byId.values().stream()

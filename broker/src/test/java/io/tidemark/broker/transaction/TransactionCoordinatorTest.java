@@ -122,6 +122,24 @@ class TransactionCoordinatorTest {
         assertThat(driver.shard.describe(ID, Set.of()).transactionState()).endsWith("Abort");
     }
 
+    @ParameterizedTest
+    @EnumSource(TransactionVersion.class)
+    void newCoordinatorDoesNotFenceAProducerWhoseEpochIsAboveItsHighWatermark(TransactionVersion version) {
+        driver.version = version;
+        driver.init();
+        ProducerAnswer producer = driver.init();
+        driver.add(producer, ORDERS);
+
+        driver.failOver(1);
+        driver.isHeld = true;
+
+        assertThat(verify(producer.producerId(), producer.producerEpoch()))
+                .containsEntry(ORDERS, ErrorCode.CONCURRENT_TRANSACTIONS);
+        assertThat(driver.end(producer, true).error()).isEqualTo(ErrorCode.CONCURRENT_TRANSACTIONS);
+        driver.commit();
+        assertThat(driver.end(producer, true).error()).isEqualTo(ErrorCode.NONE);
+    }
+
     private SortedMap<TopicPartition, ErrorCode> verify(long producerId, int epoch) {
         return driver.shard.verifyPartitions(ID, producerId, (short) epoch, new TreeSet<>(List.of(ORDERS, RETURNS)));
     }
