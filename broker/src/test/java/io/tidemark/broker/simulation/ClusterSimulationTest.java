@@ -137,6 +137,24 @@ class ClusterSimulationTest {
         assertThat(outcome.hasLost()).isTrue();
     }
 
+    /**
+     * In these runs, a new coordinator has a producer's epoch above its high watermark, a removed replica stays in the ELR, and a disk
+     * fails while a tiered log is emptied.
+     */
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "88410321+COMPACTION",
+                "88410488+COMPACTION",
+                "88410890+COMPACTION+DELETION+DIRECTORIES+SLOW_DISK+TIERING"
+            })
+    void rareStatesAreSound(String run) {
+        ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();
+
+        assertThat(outcome.isSound()).as(outcome.report()).isTrue();
+    }
+
     /** This is the loss of the last replica standing, which KIP-966 ends. */
     @Test
     void withoutElrTheLastMemberOfTheIsrLeadsAgainAfterAPowerLoss() {

@@ -424,11 +424,11 @@ public final class ClusterOracle {
             }
             seen.compaction.look(replica);
         }
-        if (replica.log().config().tiered()) {
+        if (replica.log().config().tiered() && !replica.isOffline()) {
             tiers.look(node, model, replica);
         }
         PartitionModel.Seen before = model.seenOn(node.id());
-        if (before.producers.look(model, before, replica) && !replica.isOffline()) {
+        if (!replica.isOffline() && before.producers.look(model, before, replica)) {
             ProducerStateCheck.check(node, model, replica);
         }
         directories.look(node, model, replica);

@@ -309,6 +309,8 @@ final class ReplicaOracle {
         }
         List<Integer> eligible = new ArrayList<>(now.isr());
         eligible.addAll(now.elr());
+        // As in Kafka, a broker that a reassignment has removed can stay in the ELR. Only a replica is elected.
+        eligible.retainAll(now.replicas());
         for (int member : eligible) {
             HostedPartition theirs = models.replica(member, model);
             if (theirs != null
