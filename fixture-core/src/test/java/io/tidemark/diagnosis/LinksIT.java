@@ -58,8 +58,8 @@ class LinksIT {
         Steps.sendAndForget(shop, new ProducerRecord<>("events", 0, "a", "first"));
         Steps.sendAndForget(shop, new ProducerRecord<>("events", 1, "b", "second"));
 
-        Throwable ordered = catchThrowable(
-                () -> assertThat(List.of("second", "first")).containsExactly("first", "second"));
+        Throwable ordered =
+                catchThrowable(() -> assertThat(List.of("second", "first")).containsExactly("first", "second"));
         Throwable unordered =
                 catchThrowable(() -> assertThat(List.of("first")).containsExactlyInAnyOrder("first", "second"));
 

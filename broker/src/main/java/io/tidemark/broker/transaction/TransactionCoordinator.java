@@ -179,7 +179,9 @@ public final class TransactionCoordinator implements CoordinatorShard {
     public CommandResult<CoordinatorRecord, ProducerAnswer> end(EndTxn request, long newProducerId, long nowMs) {
         TransactionMetadata current = transactions.find(request.transactionalId());
         boolean isBusy = transactions.isBusy(request.transactionalId());
-        if (request.transactionalId().isEmpty() || current == null || transactions.isBehind(request.transactionalId())) {
+        if (request.transactionalId().isEmpty()
+                || current == null
+                || transactions.isBehind(request.transactionalId())) {
             return CommandResult.of(ProducerAnswer.failed(
                     request.transactionalId().isEmpty()
                             ? ErrorCode.INVALID_REQUEST
