@@ -32,8 +32,6 @@ public final class ShortSteps {
     private static final String ORDINAL = "the \\d+(?:st|nd|rd|th) ";
     private static final String SEND = "PRODUCE to ";
     private static final Pattern REQUEST = Pattern.compile("(?s)request to (?<service>.+?) \\(.*\\)");
-    private static final List<String> OF_KAFKA =
-            List.of("FETCH", "OFFSET_COMMIT", "TXN_OFFSET_COMMIT", "END_TXN", "SHARE_ACKNOWLEDGE");
 
     private final StepNames names;
     /** The short name for each way in which a text names a step. */
@@ -63,7 +61,7 @@ public final class ShortSteps {
                         (known, other) -> known.equals(other) ? known : alone(step));
             }
         }
-        OF_KAFKA.forEach(name -> byForm.putIfAbsent(name, names.of(new Step(0, Role.OTHER, name, "", false))));
+        StepNames.OF_KAFKA.forEach(byForm::putIfAbsent);
         forms = Pattern.compile("(?<![\\w.-])(?:(?:" + ORDINAL + ")?("
                 + byForm.keySet().stream()
                         .sorted(Comparator.comparing(String::length).reversed())

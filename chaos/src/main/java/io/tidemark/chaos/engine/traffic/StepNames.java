@@ -21,7 +21,9 @@ public final class StepNames {
             Pattern.compile("(?i)(?:^|\\bas ?\\(|\\) )(?<verb>insert|update|delete|merge|replace|call)"
                     + "(?: (?:ignore|into|from|only))*+ " + TABLE);
     private static final Pattern QUERY = Pattern.compile("(?is)^[( ]*+(?:select|with)\\b.*?\\bfrom " + TABLE);
-    private static final Map<String, String> OF_KAFKA = Map.of(
+
+    /** The short names of the requests to Kafka that name no topic. */
+    public static final Map<String, String> OF_KAFKA = Map.of(
             "FETCH", "fetch",
             "OFFSET_COMMIT", "offset commit",
             "TXN_OFFSET_COMMIT", "offsets of the transaction",
