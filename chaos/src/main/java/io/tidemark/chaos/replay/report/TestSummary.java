@@ -10,6 +10,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -90,10 +92,12 @@ record TestSummary(String name, List<Row> rows, Gaps gaps, List<ResultEntry> ent
 
     private static Stream<Row> rowsOf(BurstReport burst, UnaryOperator<String> shown) {
         BurstResult whole = burst.under(EnumSet.allOf(FaultKind.class));
+        Map<Target, List<Finding>> ofTriedFaults = ReplayJudgement.findingsOf(burst.seen());
+        Set<Target> judged = ReplayJudgement.findingsOf(whole).keySet();
         return whole.guarantees().findings().entrySet().stream().map(ofPlace -> {
             Target place = ofPlace.getKey();
             Guarantee worst = whole.guarantees().of(place);
-            List<Finding> seen = ReplayJudgement.findingsOf(burst.seen()).getOrDefault(place, List.of());
+            List<Finding> seen = ofTriedFaults.getOrDefault(place, List.of());
             return new Row(
                     new Target(place.kind(), shown.apply(place.name())),
                     worst,
@@ -103,7 +107,7 @@ record TestSummary(String name, List<Row> rows, Gaps gaps, List<ResultEntry> ent
                             .map(Finding::trial)
                             .map(shown)
                             .orElse(""),
-                    !ReplayJudgement.findingsOf(whole).containsKey(place),
+                    !judged.contains(place),
                     Stream.of(FaultKind.values())
                             .map(kind -> cellOf(burst, kind, seen))
                             .toList());
