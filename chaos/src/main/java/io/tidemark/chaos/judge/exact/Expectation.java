@@ -204,8 +204,7 @@ public final class Expectation {
     public boolean hasCountedKey(Target target) {
         return templates.stream()
                 .filter(template -> template.entry().target().equals(target))
-                .flatMap(template -> template.open().values().stream().flatMap(List::stream))
-                .flatMap(value -> value.parts().stream())
+                .flatMap(Template::variables)
                 .flatMap(part -> part.symbols().stream())
                 .anyMatch(Template.Symbol::isCounted);
     }

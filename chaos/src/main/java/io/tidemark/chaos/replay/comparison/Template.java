@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An entry of an undisturbed run, with variables in place of its generated values.
@@ -42,6 +43,14 @@ public record Template(Entry entry, Map<String, List<Value>> open) {
 
     /** The value that an entry has at a variable. */
     record Use(String path, List<Symbol> symbols, String value) {}
+
+    /** Returns the words that are not fixed. */
+    public Stream<Part> variables() {
+        return open.values().stream()
+                .flatMap(List::stream)
+                .flatMap(value -> value.parts().stream())
+                .filter(part -> !part.symbols().isEmpty());
+    }
 
     /** Returns the values that an entry has for the variables; nothing if it differs in anything else. */
     Optional<List<Use>> usesIn(Entry other) {

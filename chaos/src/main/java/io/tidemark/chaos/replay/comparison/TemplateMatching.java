@@ -266,9 +266,9 @@ public final class TemplateMatching {
     /** Returns the indexes of the templates that have a variable. */
     private List<Integer> usersOf(Symbol symbol) {
         if (users.isEmpty()) {
-            IntStream.range(0, templates.size()).forEach(template -> templates.get(template).open().values().stream()
-                    .flatMap(List::stream)
-                    .flatMap(value -> value.parts().stream())
+            IntStream.range(0, templates.size()).forEach(template -> templates
+                    .get(template)
+                    .variables()
                     .flatMap(part -> part.symbols().stream())
                     .forEach(one -> users.computeIfAbsent(one, first -> new ArrayList<>())
                             .add(template)));

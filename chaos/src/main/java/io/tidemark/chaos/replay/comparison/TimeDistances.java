@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -88,14 +89,24 @@ public final class TimeDistances {
 
     /** @param templates those of the first of the replays without a fault */
     public TimeDistances(List<Template> templates, List<Outcome> replays, List<List<Entry>> entries) {
+        Set<Target> withTimes = templates.stream()
+                .filter(TimeDistances::hasGeneratedTime)
+                .map(template -> template.entry().target())
+                .collect(Collectors.toSet());
         this.templates = new TemplateIndex(templates.stream()
-                .filter(template -> !template.open().isEmpty())
+                .filter(template -> !template.open().isEmpty()
+                        && withTimes.contains(template.entry().target()))
                 .toList());
         this.replays = List.copyOf(replays);
         this.first = replays.get(0);
         for (int run = 1; run < replays.size(); run++) {
             movedIn(replays.get(run), entries.get(run)).forEach(moved -> unsteady.add(moved.field()));
         }
+    }
+
+    private static boolean hasGeneratedTime(Template template) {
+        return template.variables()
+                .anyMatch(part -> !WrittenTime.readingsOf(part.text()).isEmpty());
     }
 
     /**

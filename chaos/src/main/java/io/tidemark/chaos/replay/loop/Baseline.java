@@ -30,6 +30,11 @@ final class Baseline {
     /** Takes the place of the test's own run, if that has ended before the application's timers had their turn. */
     private Optional<Outcome> completed = Optional.empty();
 
+    /** The runs that {@link #newlyVarying} has compared last, and the places in which they differ. */
+    private List<Object> lastCompared = List.of();
+
+    private Set<Target> lastVarying = Set.of();
+
     Baseline(Supplier<Outcome> ofTest, Set<String> ignored) {
         this.ofTest = ofTest;
         this.ignored = ignored;
@@ -126,9 +131,13 @@ final class Baseline {
 
     /** Returns the places in which a run is the first to differ. */
     private Set<Target> newlyVarying(Outcome outcome) {
+        Outcome original = original();
         List<Outcome> all = Stream.concat(runs.stream(), Stream.of(outcome)).toList();
-        Set<Target> varying = new HashSet<>(
-                Expectation.of(original(), all, ignored).unrepeatable().keySet());
+        if (!List.of(original, all).equals(lastCompared)) {
+            lastVarying = Expectation.of(original, all, ignored).unrepeatable().keySet();
+            lastCompared = List.of(original, all);
+        }
+        Set<Target> varying = new HashSet<>(lastVarying);
         expected.ifPresent(known -> varying.removeAll(known.unrepeatable().keySet()));
         return varying;
     }
