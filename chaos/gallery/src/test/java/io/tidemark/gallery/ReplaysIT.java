@@ -51,13 +51,6 @@ class ReplaysIT {
             // Spring writes times into binary headers.
             Pair.SPRING_RETRY_TOPIC, "topic orders-retry");
 
-    /**
-     * These forms retry every 100 ms. HikariCP then never checks its broken connection to the H2 server, so only a restart ends the
-     * retries. A replay cannot know that they would never give the record up, and reports a doubt.
-     */
-    private static final Set<Pair> STUCK_UNTIL_A_RESTART =
-            Set.of(Pair.SPRING_BATCH, Pair.SPRING_THREAD_POOL, Pair.SPRING_ERROR_HANDLER);
-
     /** An application that is only called has no input to replay. */
     static Stream<Arguments> cases() {
         return Pair.chosen()
@@ -79,8 +72,7 @@ class ReplaysIT {
             assertThat(harm).as("%s", replayed).isEmpty();
             assertThat(replayed.findings())
                     .as("%s", replayed)
-                    .filteredOn(one -> one.guarantee() == Guarantee.NOT_SEEN
-                            && !(one.onlyReports() && STUCK_UNTIL_A_RESTART.contains(pair)))
+                    .filteredOn(one -> one.guarantee() == Guarantee.NOT_SEEN)
                     .extracting(one -> one.difference().target().toString())
                     .isSubsetOf(Stream.ofNullable(NOT_SEEN.get(pair)).toList());
         } else if (!KNOWN_MISSES.containsKey(pair)) {
