@@ -68,7 +68,7 @@ final class EvidenceChart {
         y = ticks("clients", Kind.CONNECTION, y);
         y = ticks("warnings", Kind.LOG, y) + 6;
         int bottom = y + lanes.size() * Lane.HEIGHT;
-        marks.forEach(mark -> draw(mark, labelsBottom, bottom));
+        marks.forEach(mark -> draw(mark, marks, labelsBottom, bottom));
         for (PartitionState partition : lanes) {
             new Lane(evidence, partition, svg, this::x, LEFT, LEFT + WIDTH).draw(y);
             y += Lane.HEIGHT;
@@ -85,6 +85,10 @@ final class EvidenceChart {
 
         double labelX() {
             return Math.min(x + 3, LEFT + WIDTH + RIGHT - length());
+        }
+
+        boolean hasLabelAt(double position) {
+            return row >= 0 && labelX() < position && position < labelX() + length();
         }
 
         String colour() {
@@ -123,17 +127,15 @@ final class EvidenceChart {
         return marks;
     }
 
-    /** Rows count upwards, so that the line of a mark passes to the left of the newer labels. */
-    private void draw(Mark mark, int labelsBottom, int bottom) {
+    /** Draws a label and its line, which begins below each label that it would cross. Rows count upwards, so few are in its way. */
+    private void draw(Mark mark, List<Mark> all, int labelsBottom, int bottom) {
         int y = labelsBottom - 13 * mark.row();
+        int top = all.stream()
+                .filter(other -> other.hasLabelAt(mark.x()))
+                .mapToInt(other -> labelsBottom - 13 * other.row() + 2)
+                .reduce(y - 9, Math::max);
         String style = "stroke=\"" + mark.colour() + "\" stroke-dasharray=\"4 3\" opacity=\"0.7\"";
-        svg.line(
-                mark.x(),
-                mark.labelX() < mark.x() ? y + 2 : y - 9,
-                mark.x(),
-                bottom,
-                style,
-                evidence.line(mark.event()));
+        svg.line(mark.x(), top, mark.x(), bottom, style, evidence.line(mark.event()));
         if (mark.row() >= 0) {
             svg.text(mark.labelX(), y, mark.colour(), mark.label());
         }

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +55,29 @@ class EvidenceTest {
             Files.writeString(Path.of("src/test/resources/io/tidemark/evidence", file), told);
         }
         assertThat(told).isEqualTo(golden(file));
+    }
+
+    @Test
+    void theLinesOfFaultsBeginBelowLabelsThatAreMovedToTheLeft() throws IOException {
+        add(0, Kind.CONNECTION, "producer-1", "connects");
+        add(900, Kind.FAULT, "broker 2", "From then on, a fault stalls the replication to broker 2.");
+        add(901, Kind.FAULT, "broker 3", "From then on, a fault stalls the replication to broker 3.");
+        evidenceOf(well()).writeTo(folder);
+
+        String page = Files.readString(folder.resolve("cluster.html"));
+        List<Double> baselines = numbersIn(page, "<text [^>]* y=\"([\\d.]+)\"[^>]*>From then on");
+        assertThat(baselines).hasSize(2);
+        assertThat(numbersIn(page, "<line [^>]* y1=\"([\\d.]+)\"[^>]*><title>[^<]*From then on"))
+                .hasSize(2)
+                .allMatch(top -> top > Collections.max(baselines));
+    }
+
+    private static List<Double> numbersIn(String page, String pattern) {
+        return Pattern.compile(pattern)
+                .matcher(page)
+                .results()
+                .map(match -> Double.valueOf(match.group(1)))
+                .toList();
     }
 
     @Test
