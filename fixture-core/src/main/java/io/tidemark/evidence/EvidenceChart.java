@@ -68,7 +68,8 @@ final class EvidenceChart {
         y = ticks("clients", Kind.CONNECTION, y);
         y = ticks("warnings", Kind.LOG, y) + 6;
         int bottom = y + lanes.size() * Lane.HEIGHT;
-        marks.forEach(mark -> draw(mark, marks, labelsBottom, bottom));
+        List<Mark> labelled = marks.stream().filter(mark -> mark.row() >= 0).toList();
+        marks.forEach(mark -> draw(mark, labelled, labelsBottom, bottom));
         for (PartitionState partition : lanes) {
             new Lane(evidence, partition, svg, this::x, LEFT, LEFT + WIDTH).draw(y);
             y += Lane.HEIGHT;
@@ -88,7 +89,7 @@ final class EvidenceChart {
         }
 
         boolean hasLabelAt(double position) {
-            return row >= 0 && labelX() < position && position < labelX() + length();
+            return labelX() < position && position < labelX() + length();
         }
 
         String colour() {
@@ -128,9 +129,9 @@ final class EvidenceChart {
     }
 
     /** Draws a label and its line, which begins below each label that it would cross. Rows count upwards, so few are in its way. */
-    private void draw(Mark mark, List<Mark> all, int labelsBottom, int bottom) {
+    private void draw(Mark mark, List<Mark> labelled, int labelsBottom, int bottom) {
         int y = labelsBottom - 13 * mark.row();
-        int top = all.stream()
+        int top = labelled.stream()
                 .filter(other -> other.hasLabelAt(mark.x()))
                 .mapToInt(other -> labelsBottom - 13 * other.row() + 2)
                 .reduce(y - 9, Math::max);
