@@ -155,15 +155,20 @@ exclude_other_tests() {
   printf -- '-D%s.excludesFile=%s\n' surefire "$1.excluded" failsafe "$1.excluded" >> "$1/.mvn/maven.config"
 }
 
-# Maven leaves logs and stack traces in files, which a machine of CI does not keep.
+# Maven leaves logs and stack traces in files, which a machine of CI does not keep. The names of the failed tests come last, since
+# a summary of the run may show only the end of the output.
 print_failed_reports() {
-  local report
-  find . -path '*/target/*-reports/*.txt' ! -name '*-output.txt' -newer "$work/started" \
-    -exec grep -lE '<<< (FAILURE|ERROR)' {} + | head -5 | while read -r report; do
+  local report reports
+  mapfile -t reports < <(find . -path '*/target/*-reports/*.txt' ! -name '*-output.txt' -newer "$work/started" \
+    -exec grep -lE '<<< (FAILURE|ERROR)' {} + | head -5)
+  [ ${#reports[@]} != 0 ] || return 0
+  for report in "${reports[@]}"; do
     printf '\n--- %s\n' "$report"
     tail -30 "${report%.txt}-output.txt" 2> /dev/null | cut -c1-400 || true
     head -120 "$report" | cut -c1-400
   done
+  printf '\n--- The failed tests\n'
+  grep -hE -A4 --no-group-separator ' -- Time elapsed.*<<< (FAILURE|ERROR)' "${reports[@]}" | awk 'NF && !/^\tat / && n++ < 16' | cut -c1-400 || true
 }
 
 # inside FOLDER COMMAND...
