@@ -14,7 +14,12 @@ import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.HeldReplicas;
+import java.nio.channels.Selector;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +28,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -131,13 +138,40 @@ class ClusterLeavesNothingIT {
         assertNothingIsLeft(before);
     }
 
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "reads descriptors in /proc")
+    @SuppressWarnings("try")
+    void aSelectorCountsAsLeftAndAFileOfTheKernelDoesNot() throws Exception {
+        try (var earlier = Selector.open()) {
+            ProcessResources before = ProcessResources.now(parent);
+
+            try (var kernel = Files.newDirectoryStream(Path.of("/sys/fs"))) {
+                assertNothingIsLeft(before);
+            }
+            try (var left = Selector.open()) {
+                assertThatExceptionOfType(AssertionError.class)
+                        .isThrownBy(() -> assertNothingIsLeft(before))
+                        .withMessageContaining("eventpoll");
+            }
+        }
+    }
+
     private void assertNothingIsLeft(ProcessResources before) {
         ProcessResources after = ProcessResources.now(parent);
-        assertThat(after.threads()).isSubsetOf(before.threads());
+        assertThat(added(before.threads(), after.threads())).as("new threads").isEmpty();
         // A leaked port shows as a socket here. Binding the port would fail if another process uses it now.
-        assertThat(after.descriptors()).isSubsetOf(before.descriptors());
+        assertThat(added(before.descriptors(), after.descriptors()))
+                .as("new descriptors")
+                .isEmpty();
         assertThat(after.mappedFiles()).isEmpty();
         assertThat(parent).isEmptyDirectory();
+    }
+
+    private static List<String> added(Collection<String> before, Collection<String> after) {
+        List<String> added = new ArrayList<>(after);
+        // Removes one entry for each, since all selectors have the same target.
+        before.forEach(added::remove);
+        return added;
     }
 
     private void useAndClose(FailingUse use) throws Exception {

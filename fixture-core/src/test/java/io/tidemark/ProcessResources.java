@@ -44,8 +44,9 @@ record ProcessResources(Set<String> threads, List<String> descriptors, Set<Strin
             for (Path descriptor : descriptors.toList()) {
                 try {
                     String target = Files.readSymbolicLink(descriptor).toString();
-                    // Skip the descriptor of the directory that is being listed.
-                    if (!target.startsWith("/proc/")) {
+                    // Skips the directory that is being listed, and the files of the kernel. The JVM's own threads
+                    // read the limits of its cgroup there at any moment.
+                    if (!target.startsWith("/proc/") && !target.startsWith("/sys/")) {
                         open.add(target);
                     }
                 } catch (IOException e) {

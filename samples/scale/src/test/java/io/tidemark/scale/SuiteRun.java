@@ -88,7 +88,7 @@ final class SuiteRun {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    /** Returns the open files and sockets, without jars, which the JVM opens when it needs them. */
+    /** Returns the open files and sockets, without jars and the kernel's files, which the JVM opens when it needs them. */
     private static Set<String> descriptors() throws IOException {
         Set<String> open = new TreeSet<>();
         Path own = Path.of("/proc/self/fd");
@@ -96,7 +96,7 @@ final class SuiteRun {
             try (Stream<Path> descriptors = Files.list(own)) {
                 for (Path descriptor : descriptors.toList()) {
                     String target = targetOf(descriptor);
-                    if (!target.endsWith(".jar") && !target.startsWith("/proc/") && !target.contains("/lib/")) {
+                    if (!target.endsWith(".jar") && !target.startsWith("/proc/") && !target.startsWith("/sys/") && !target.contains("/lib/")) {
                         open.add(target);
                     }
                 }
