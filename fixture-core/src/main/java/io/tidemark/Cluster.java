@@ -239,6 +239,9 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * Removes a controller from the voters and stops it. If it was the active controller, another one has taken over on
      * return. A combined node keeps running as a broker and as an observer of the quorum, as in Kafka.
      *
+     * <p>If only added controllers remain, the call first waits until the running nodes have learned of them. A node that is
+     * paused or cut off until the last controller that it knows has gone finds no other, and needs a restart.
+     *
      * @throws IllegalStateException if it is the only controller
      */
     public void removeController(int id) {

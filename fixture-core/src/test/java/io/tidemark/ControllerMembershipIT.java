@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.tidemark.state.NodeState;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.QuorumInfo;
@@ -155,6 +156,32 @@ class ControllerMembershipIT {
 
             assertThat(votersOf(cluster)).containsExactly(1001);
         }
+    }
+
+    @Test
+    void aBrokerWhoseMetadataLagsLearnsOfTheNewControllerBeforeTheOldOneGoes() throws Exception {
+        try (Cluster cluster = Cluster.builder().brokers(2).topic("orders").start()) {
+            replaceWhileBroker2Lags(cluster, 1001, 1002);
+            // After a restart, the broker knows only controller 1002.
+            cluster.broker(2).kill();
+            cluster.broker(2).restart();
+            replaceWhileBroker2Lags(cluster, 1002, 1001);
+
+            assertThat(votersOf(cluster)).containsExactly(1001);
+            send(cluster, "orders");
+        }
+    }
+
+    private static void replaceWhileBroker2Lags(Cluster cluster, int oldId, int newId) {
+        try (var lag =
+                cluster.requests().fromNodes(2).toBroker(oldId).on("FETCH").delay(Duration.ofMillis(700))) {
+            lag.awaitTriggered(Duration.ofSeconds(WAIT_SECONDS));
+            cluster.addController(newId);
+            cluster.removeController(oldId);
+        }
+        String topic = "after-" + oldId;
+        cluster.createTopic(topic, spec -> {});
+        assertThat(cluster.partition(topic, 0)).hasIsr(1, 2);
     }
 
     private static List<Integer> votersOf(Cluster cluster) throws Exception {

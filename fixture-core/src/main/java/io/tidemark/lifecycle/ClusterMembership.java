@@ -18,7 +18,9 @@ import io.tidemark.settings.HeldReplicas;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.timeline.FaultLog;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Adds nodes to a running cluster and removes them, with the requests that an operator's tools would send. Changes are
@@ -30,6 +32,9 @@ public final class ClusterMembership {
     private final ClusterControl control;
     private final ClusterQuorum quorum;
     private final FaultLog faultLog;
+
+    /** The controllers that became voters after the start. A running node may know them only from the metadata log. */
+    private final Set<Integer> addedVoterIds = new HashSet<>();
 
     /** @param faultLog records what is done to the nodes that are added */
     ClusterMembership(ClusterNodes nodes, ClusterLayout layout, ClusterControl control, FaultLog faultLog) {
@@ -130,6 +135,7 @@ public final class ClusterMembership {
             throw e;
         }
         layout.addVoter(id);
+        addedVoterIds.add(id);
         controller.recordAction("has a vote among the controllers " + layout.voterIds());
         return controller;
     }
@@ -150,6 +156,10 @@ public final class ClusterMembership {
         }
         Node controller = nodes.node(id);
         quorum.makeChangeable();
+        if (voters.stream().allMatch(left -> left == id || addedVoterIds.contains(left))) {
+            // Lets lagging nodes learn of the remaining voters. Afterwards they would have no controller to ask.
+            Readiness.allowForNewestMetadata(nodes);
+        }
         quorum.remove(controller);
         layout.removeVoter(id);
         controller.recordAction("has no vote any more; the controllers are " + layout.voterIds());

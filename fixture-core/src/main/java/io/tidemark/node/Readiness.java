@@ -81,9 +81,21 @@ public final class Readiness {
 
     /** Waits until every running node has the metadata that any node has now, unless it is cut off from the controllers. */
     public static void awaitNewestMetadata(ClusterNodes nodes) {
+        awaitMetadata(nodes, newestOffset(nodes), nodes.timeoutMs(), nodes.connectivity()::isCutOff);
+    }
+
+    /** Waits like {@link #awaitNewestMetadata}, but also returns after the timeout: a request fault may hold a node back. */
+    public static void allowForNewestMetadata(ClusterNodes nodes) {
+        long offset = newestOffset(nodes);
+        Wait.upTo(nodes.timeoutMs(), "every node to have the metadata up to offset " + offset)
+                .failingOn(nodes::requireNoHalt)
+                .until(() ->
+                        behind(nodes, offset, nodes.connectivity()::isCutOff).isEmpty());
+    }
+
+    private static long newestOffset(ClusterNodes nodes) {
         MetadataReport newest = nodes.view().metadata();
-        awaitMetadata(
-                nodes, newest == null ? -1 : newest.lastOffset(), nodes.timeoutMs(), nodes.connectivity()::isCutOff);
+        return newest == null ? -1 : newest.lastOffset();
     }
 
     /** Waits until every node that answers has applied the metadata log up to an offset. */
@@ -94,13 +106,17 @@ public final class Readiness {
     private static void awaitMetadata(ClusterNodes nodes, long offset, long timeoutMs, IntPredicate isLeftOut) {
         awaitNothing(
                 nodes,
-                () -> nodes.view().snapshots().values().stream()
-                        .filter(node -> node.metadata().lastOffset() < offset && !isLeftOut.test(node.nodeId()))
-                        .map(node -> "node " + node.nodeId() + " is at metadata offset "
-                                + node.metadata().lastOffset())
-                        .toList(),
+                () -> behind(nodes, offset, isLeftOut),
                 "Not every node has the metadata up to offset " + offset,
                 timeoutMs);
+    }
+
+    private static List<String> behind(ClusterNodes nodes, long offset, IntPredicate isLeftOut) {
+        return nodes.view().snapshots().values().stream()
+                .filter(node -> node.metadata().lastOffset() < offset && !isLeftOut.test(node.nodeId()))
+                .map(node -> "node " + node.nodeId() + " is at metadata offset "
+                        + node.metadata().lastOffset())
+                .toList();
     }
 
     /** Waits until no partition is under-replicated. */
