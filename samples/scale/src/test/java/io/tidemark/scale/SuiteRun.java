@@ -96,7 +96,10 @@ final class SuiteRun {
             try (Stream<Path> descriptors = Files.list(own)) {
                 for (Path descriptor : descriptors.toList()) {
                     String target = targetOf(descriptor);
-                    if (!target.endsWith(".jar") && !target.startsWith("/proc/") && !target.startsWith("/sys/") && !target.contains("/lib/")) {
+                    if (!target.endsWith(".jar")
+                            && !target.startsWith("/proc/")
+                            && !target.startsWith("/sys/")
+                            && !target.contains("/lib/")) {
                         open.add(target);
                     }
                 }
