@@ -172,6 +172,27 @@ class ControllerMembershipIT {
         }
     }
 
+    @Test
+    void aBrokerWhoseMetadataIsHeldIsNotAwaitedAndReturnsWithARestart() throws Exception {
+        // The cluster's timeout is longer than that of the test.
+        try (Cluster cluster = Cluster.builder()
+                .brokers(2)
+                .topic("orders")
+                .startTimeout(Duration.ofSeconds(130))
+                .start()) {
+            try (var held =
+                    cluster.requests().fromNodes(2).toBroker(1001).on("FETCH").hold()) {
+                held.awaitTriggered(Duration.ofSeconds(WAIT_SECONDS));
+                cluster.addController();
+                cluster.removeController(1001);
+            }
+            cluster.broker(2).kill();
+            cluster.broker(2).restart();
+
+            assertThat(cluster.partition("orders", 0)).eventually().hasIsr(1, 2);
+        }
+    }
+
     private static void replaceWhileBroker2Lags(Cluster cluster, int oldId, int newId) {
         try (var lag =
                 cluster.requests().fromNodes(2).toBroker(oldId).on("FETCH").delay(Duration.ofMillis(700))) {

@@ -6,6 +6,7 @@ import io.tidemark.broker.faults.control.MetadataReport.Partition;
 import io.tidemark.broker.faults.control.MetadataReport.Topic;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.types.ReplicaSnapshot;
+import io.tidemark.control.Obstacles;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.state.ClusterState;
 import io.tidemark.state.NodeState;
@@ -84,13 +85,25 @@ public final class Readiness {
         awaitMetadata(nodes, newestOffset(nodes), nodes.timeoutMs(), nodes.connectivity()::isCutOff);
     }
 
-    /** Waits like {@link #awaitNewestMetadata}, but also returns after the timeout: a request fault may hold a node back. */
+    /**
+     * Waits like {@link #awaitNewestMetadata}, but not for a node whose metadata a fault may hold back for good. Also returns
+     * after the timeout, since a fault may delay the metadata for longer.
+     */
     public static void allowForNewestMetadata(ClusterNodes nodes) {
         long offset = newestOffset(nodes);
         Wait.upTo(nodes.timeoutMs(), "every node to have the metadata up to offset " + offset)
                 .failingOn(nodes::requireNoHalt)
-                .until(() ->
-                        behind(nodes, offset, nodes.connectivity()::isCutOff).isEmpty());
+                .until(() -> behind(nodes, offset, id -> mayNeverGetMetadata(nodes, id))
+                        .isEmpty());
+    }
+
+    private static boolean mayNeverGetMetadata(ClusterNodes nodes, int nodeId) {
+        return nodes.connectivity().isCutOff(nodeId)
+                || nodes.controllers().stream().anyMatch(controller -> {
+                    Obstacles obstacles = controller.obstacles();
+                    return obstacles.mayBlockMetadata(nodeId, controller.id())
+                            && (obstacles.mayPreventRecovery(nodeId) || obstacles.mayPreventRecovery(controller.id()));
+                });
     }
 
     private static long newestOffset(ClusterNodes nodes) {
