@@ -23,7 +23,6 @@ import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.replay.OriginalRecords.Sent;
 import io.tidemark.chaos.replay.OriginalRun.Moment;
 import io.tidemark.chaos.replay.comparison.UnseenCauses;
-import io.tidemark.chaos.replay.comparison.WaivedPlaces;
 import io.tidemark.chaos.replay.loop.CannotReplay;
 import io.tidemark.chaos.replay.loop.ReplaySequence;
 import io.tidemark.chaos.replay.report.BurstReport;
@@ -282,9 +281,6 @@ final class TestReplay {
             if (guarantees.findings().size() > 1) {
                 loop.softenIncidental(guarantees);
             }
-            test.demands().filter(demands -> !demands.notSeen().isEmpty()).ifPresent(demands -> new WaivedPlaces(
-                            demands.notSeen(), ignored)
-                    .soften(guarantees, driver.original(), history.undisturbed()));
             return add(
                     BurstResults.of(burst, history, guarantees, loop.droppingFaults(), driver.faults, whyUnfinished));
         });
