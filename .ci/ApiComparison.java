@@ -12,6 +12,8 @@ import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javassist.CtMethod;
 import javassist.bytecode.AccessFlag;
@@ -28,34 +31,35 @@ import javassist.bytecode.ClassFile;
 import javassist.bytecode.FieldInfo;
 
 /**
- * Compares the stored signatures of each release with new jars. {@code .ci/api} runs it.
+ * Compares the stored signatures of the last release with new jars. It accepts a break if the changelog's newest upgrade steps name it
+ * in backticks: as {@code Type.member}, as {@code new Type} for a constructor or the components of a record, or as {@code Type} before
+ * the words "is removed". {@code .ci/api} runs it.
  *
- * <p>Arguments: the files of {@code ApiSignatures}, {@code --}, and the new jars.
+ * <p>Arguments: the file of {@code ApiSignatures}, the changelog, and the new jars.
  */
 final class ApiComparison {
+    private static final String OTHER_COMPONENTS = "RECORD_COMPONENTS_CHANGED";
+    private static final Pattern UPGRADE_STEPS = Pattern.compile("(?ms)^### Upgrade steps$(.*?)^##");
+
     public static void main(String[] arguments) throws IOException {
-        int separator = List.of(arguments).indexOf("--");
-        List<String> newJars = List.of(arguments).subList(separator + 1, arguments.length);
-        Map<String, ClassFile> newClasses = classesIn(newJars);
-        boolean areKept = separator > 0;
-        for (String release : List.of(arguments).subList(0, separator)) {
-            areKept &= isKept(release, newJars, newClasses);
-        }
-        System.exit(areKept ? 0 : 1);
+        String steps = UPGRADE_STEPS
+                .matcher(Files.readString(Path.of(arguments[1])))
+                .results()
+                .map(section -> section.group(1))
+                .findFirst()
+                .orElse("");
+        System.exit(isKept(arguments[0], List.of(arguments).subList(2, arguments.length), steps) ? 0 : 1);
     }
 
-    private static boolean isKept(String release, List<String> newJars, Map<String, ClassFile> newClasses)
-            throws IOException {
+    private static boolean isKept(String release, List<String> newJars, String steps) throws IOException {
         List<String> oldJars = List.of(release);
         Map<String, ClassFile> oldClasses = classesIn(oldJars);
+        Map<String, ClassFile> newClasses = classesIn(newJars);
         Properties api = new Properties();
         Properties artifacts = new Properties();
         try (JarFile stored = new JarFile(release)) {
             api.load(stored.getInputStream(stored.getEntry("types.txt")));
-            // The first four releases were stored without it.
-            if (stored.getEntry("artifacts.txt") != null) {
-                artifacts.load(stored.getInputStream(stored.getEntry("artifacts.txt")));
-            }
+            artifacts.load(stored.getInputStream(stored.getEntry("artifacts.txt")));
         }
 
         JarArchiveComparatorOptions options = new JarArchiveComparatorOptions();
@@ -81,8 +85,9 @@ final class ApiComparison {
                 breaks.add("the type: NO_LONGER_IN " + artifacts.getProperty(name));
             }
             if (newClasses.containsKey(name) && !keepsComponents(oldClasses.get(name), newClasses.get(name))) {
-                breaks.add("the type: RECORD_COMPONENTS_CHANGED");
+                breaks.add("the type: " + OTHER_COMPONENTS);
             }
+            breaks.removeIf(line -> isNamedIn(steps, name, line));
             if (!breaks.isEmpty()) {
                 broken++;
                 System.out.println(name + " (" + api.get(name) + ")");
@@ -92,6 +97,19 @@ final class ApiComparison {
         System.out.println(
                 release + ": " + (compared.size() - broken) + " of " + compared.size() + " types are compatible");
         return broken == 0 && !compared.isEmpty();
+    }
+
+    /** Returns true if the steps name the member with which the description of a break begins, or the removal of its whole type. */
+    private static boolean isNamedIn(String steps, String type, String description) {
+        String simpleName = type.substring(type.lastIndexOf('.') + 1).replace('$', '.');
+        String member = description.replaceFirst("^the result of ", "").split("[(:]")[0];
+        String named = member.equals(type) || description.endsWith(OTHER_COMPONENTS)
+                ? "new " + simpleName
+                : simpleName + "." + member;
+        return steps.contains("`" + simpleName + "` is removed")
+                || Pattern.compile("`" + Pattern.quote(named) + "[`(]")
+                        .matcher(steps)
+                        .find();
     }
 
     /** A build names artifacts, so a type that moves to another one may be missing there. */

@@ -1,5 +1,7 @@
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,6 +23,7 @@ import javassist.bytecode.AnnotationsAttribute;
 import javassist.bytecode.AttributeInfo;
 import javassist.bytecode.ByteArray;
 import javassist.bytecode.ClassFile;
+import javassist.bytecode.DeprecatedAttribute;
 import javassist.bytecode.FieldInfo;
 import javassist.bytecode.MethodInfo;
 import javassist.bytecode.SignatureAttribute;
@@ -29,7 +32,7 @@ import org.objectweb.asm.ClassWriter;
 
 /**
  * Stores what a release promises, as class files without code: its types for users, and the supertypes from which they
- * inherit members. Other internal types are left out, even if a signature names them. The entry {@code types.txt} says
+ * inherit members. Internal types are left out, and so are the members that name one, and all that is deprecated. The entry {@code types.txt} says
  * why each type is API, and {@code artifacts.txt} which artifact has each listed type. {@code .ci/api store} runs it.
  *
  * <p>Arguments: the release's {@code versions.md}, a folder with the classes of each artifact in a folder of its name, and
@@ -65,7 +68,7 @@ final class ApiSignatures {
             for (String type : api.keySet()) {
                 String file = type.replace('.', '/') + ".class";
                 ClassWriter signatures = new ClassWriter(0);
-                new ClassReader(Files.readAllBytes(sources.get(type)))
+                new ClassReader(withPromisedMembers(classes.get(type), api.keySet()))
                         .accept(signatures, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
                 add(zip, file, signatures.toByteArray());
                 list.append(type).append(": ").append(api.get(type)).append('\n');
@@ -77,6 +80,25 @@ final class ApiSignatures {
             add(zip, "artifacts.txt", artifacts.toString().getBytes(StandardCharsets.UTF_8));
             add(zip, "types.txt", list.toString().getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    /** Returns the class file without the members that are not promised. Abstract methods stay, since a subclass has to implement them. */
+    private static byte[] withPromisedMembers(ClassFile type, Set<String> api) throws IOException {
+        type.getFields()
+                .removeIf(field -> isVisible(field.getAccessFlags())
+                        && !isPromised(field.getDescriptor(), field.getAttributes(), api));
+        type.getMethods()
+                .removeIf(method -> (method.getAccessFlags() & AccessFlag.ABSTRACT) == 0
+                        && !isPromised(method.getDescriptor(), method.getAttributes(), api));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        type.write(new DataOutputStream(bytes));
+        return bytes.toByteArray();
+    }
+
+    private static boolean isPromised(String descriptor, List<AttributeInfo> attributes, Set<String> api) {
+        return attributes.stream().noneMatch(DeprecatedAttribute.class::isInstance)
+                && namedBy(descriptor, attributes).stream()
+                        .allMatch(name -> api.contains(name) || !name.startsWith("io.tidemark."));
     }
 
     /** The time is fixed, so that a release always gives the same file. */
@@ -109,10 +131,14 @@ final class ApiSignatures {
         return reached;
     }
 
-    /** A nested type has the status of its top-level type. */
+    /** Returns true for a type that is internal or deprecated. A nested type has the status of its top-level type. */
     private static boolean isInternal(String name, Map<String, ClassFile> classes, List<String> listed) {
         String topLevel = name.split("\\$")[0];
         if (!listed.contains(topLevel) && !listed.contains(name.substring(0, name.lastIndexOf('.')))) {
+            return true;
+        }
+        if (Stream.of(name, topLevel)
+                .anyMatch(type -> classes.get(type).getAttribute(DeprecatedAttribute.tag) != null)) {
             return true;
         }
         return classes.get(topLevel).getAttribute(AnnotationsAttribute.invisibleTag) instanceof AnnotationsAttribute all
