@@ -4,6 +4,7 @@ import io.tidemark.backend.Backend;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.Clients;
 import io.tidemark.clients.TargetCluster;
+import io.tidemark.errors.Closing;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.lifecycle.RunningCluster;
 import io.tidemark.requests.RequestRule;
@@ -428,6 +429,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      *     would delete
      */
     public void reset() {
+        TestMistakes.of(this).beforeReset();
         services().inTurn(() -> services().resetWithNodes(clients));
     }
 
@@ -495,12 +497,17 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     /**
      * Closes the clients, stops all nodes and deletes the cluster's folder, unless {@link Builder#keepFiles} is set.
      * Calling it again has no effect.
+     *
+     * @throws AssertionError if something that the test has declared was in vain, such as an {@code eventually()} that no assertion
+     *     has followed; the cluster is closed nevertheless
      */
     @Override
     public void close() {
-        UnusedWaits.onClose(this);
+        Closing closing = new Closing();
+        closing.run(TestMistakes.of(this)::beforeClose);
         RunningTests.beforeClose(this);
         services().closeWithNodes(clients);
+        closing.rethrow("check the test of " + this);
     }
 
     @Override

@@ -29,6 +29,10 @@ public final class RunningTests {
     private final List<Test> running = new ArrayList<>();
     private boolean hasHadTest;
 
+    /** Inherited by the threads that a test starts, such as that of a timeout. */
+    @SuppressWarnings("ThreadLocalUsage")
+    private final InheritableThreadLocal<@Nullable Test> ofThread = new InheritableThreadLocal<>();
+
     private RunningTests(Cluster cluster) {
         this.cluster = cluster;
     }
@@ -67,7 +71,10 @@ public final class RunningTests {
         }
     }
 
-    /** Notes that a test begins on the calling thread. It ends when the result is closed. */
+    /**
+     * Notes that a test begins on the calling thread. It ends when the result is closed, which throws an {@link AssertionError} if
+     * the test has {@linkplain TestMistakes mistakes}.
+     */
     public AutoCloseable begin(String name) {
         Test test = new Test(name, TestStart.of(cluster.running()));
         synchronized (running) {
@@ -78,13 +85,27 @@ public final class RunningTests {
             running.add(test);
             hasHadTest = true;
         }
+        ofThread.set(test);
         return () -> {
             synchronized (running) {
                 running.remove(test);
+                test.hasEnded = true;
+            }
+            if (test.equals(ofThread.get())) {
+                ofThread.remove();
             }
             test.start.close();
-            UnusedWaits.onEnd(cluster, test);
+            TestMistakes.of(cluster).onEnd(test);
         };
+    }
+
+    /** Returns the test that the calling thread works for, or all running tests if that is unknown. */
+    List<Test> candidates() {
+        synchronized (running) {
+            return find().or(() -> Optional.ofNullable(ofThread.get()).filter(running::contains))
+                    .map(List::of)
+                    .orElseGet(() -> List.copyOf(running));
+        }
     }
 
     /**
@@ -123,10 +144,19 @@ public final class RunningTests {
         final Thread thread = Thread.currentThread();
         final long startNanos = System.nanoTime();
         private volatile boolean hasCompany;
+        private volatile boolean hasEnded;
 
         private Test(String name, TestStart start) {
             this.name = name;
             this.start = start;
+        }
+
+        String name() {
+            return name;
+        }
+
+        boolean hasEnded() {
+            return hasEnded;
         }
 
         public TestStart start() {

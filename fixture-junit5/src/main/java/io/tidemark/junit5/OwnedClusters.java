@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.TestMistakes;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.Closing;
 import io.tidemark.junit5.ClusterDeclaration.Lease;
@@ -162,6 +163,7 @@ public final class OwnedClusters implements AutoCloseable {
         owned.users--;
         if (owned.users == 0) {
             heal(owned);
+            TestMistakes.of(owned.cluster).requireNoneOutsideOfTests();
         }
     }
 

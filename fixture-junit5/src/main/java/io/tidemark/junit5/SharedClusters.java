@@ -2,6 +2,7 @@ package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterService;
+import io.tidemark.TestMistakes;
 import io.tidemark.broker.config.SecurityConfigs;
 import io.tidemark.errors.Closing;
 import io.tidemark.errors.ClusterException;
@@ -70,7 +71,15 @@ final class SharedClusters implements AutoCloseable {
         return waiting == null ? null : waiting.pollLast();
     }
 
-    private synchronized void giveBack(String key, Cluster cluster) {
+    private void giveBack(String key, Cluster cluster) {
+        try {
+            TestMistakes.of(cluster).requireNoneOutsideOfTests();
+        } finally {
+            addIdle(key, cluster);
+        }
+    }
+
+    private synchronized void addIdle(String key, Cluster cluster) {
         if (!cluster.isClosed()) {
             idle.computeIfAbsent(key, any -> new ArrayDeque<>()).addLast(cluster);
         }

@@ -2,6 +2,7 @@ package io.tidemark.spring;
 
 import io.tidemark.RunningTests;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.errors.Closing;
 import io.tidemark.junit5.OwnedClusters;
 import java.util.List;
 import org.springframework.core.Ordered;
@@ -50,10 +51,19 @@ public final class TestStartListener implements TestExecutionListener, Ordered {
     }
 
     @Override
-    public void afterTestMethod(TestContext test) throws Exception {
+    public void afterTestMethod(TestContext test) {
         if (test.removeAttribute(BEGUN) instanceof List<?> begun) {
-            for (Object each : begun) {
-                ((AutoCloseable) each).close();
+            Closing closing = new Closing();
+            begun.forEach(each -> closing.run((AutoCloseable) each));
+            try {
+                closing.rethrow("end the test");
+            } catch (AssertionError mistakes) {
+                // A test that has failed or was skipped keeps that result.
+                Throwable earlier = test.getTestException();
+                if (earlier == null) {
+                    throw mistakes;
+                }
+                earlier.addSuppressed(mistakes);
             }
         }
     }
