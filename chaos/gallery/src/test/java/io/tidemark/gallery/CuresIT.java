@@ -227,8 +227,7 @@ class CuresIT {
                                             patient.pair().ledgerUrl(database),
                                             hasMistake,
                                             Map.of("heartbeat.interval.ms", "500")));
-            // For verdict(), a dead letter beside some effects is only a question.
-            return cure == Cure.FINISH_WHAT_IS_BEGUN ? test.verify() : test.verdict();
+            return test.verdict();
         }
     }
 }

@@ -37,8 +37,6 @@ class EffectsIT {
                             "further or other records in the intermediate topic orders-retry"),
             Pair.DEAD_LETTER, List.of("an input that is done and also in orders-dlt"));
 
-    private static final boolean IS_STRICT = Boolean.getBoolean("tidemark.verdict.strict");
-
     static Stream<Arguments> cases() {
         return VerdictsIT.seeds().flatMap(seed -> Pair.chosen()
                 .filter(pair -> !VerdictsIT.IS_SHORT || SHORT.contains(pair))
@@ -65,8 +63,7 @@ class EffectsIT {
                     .isSubsetOf(ASKED.getOrDefault(pair, List.of()));
             assertThat(verdict.conclusion())
                     .as("%s", verdict)
-                    .isEqualTo(
-                            IS_STRICT && !verdict.questions().isEmpty() ? Conclusion.SHOWN_NOTHING : Conclusion.HOLDS);
+                    .isEqualTo(verdict.questions().isEmpty() ? Conclusion.HOLDS : Conclusion.SHOWN_NOTHING);
         } else if (pair == Pair.OUTBOX_CURSOR) {
             // With two instances it may lose a record without a fault, and undisturbed work then disagrees.
             assertThat(verdict.conclusion()).as("%s", verdict).isIn(Conclusion.BROKEN, Conclusion.SHOWN_NOTHING);

@@ -5,10 +5,10 @@ import static io.tidemark.gallery.Measurement.CHECKOUT;
 import static io.tidemark.gallery.Measurement.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
-import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.gallery.plain.Sql;
 import io.tidemark.gallery.spring.LastVersionApplication;
@@ -19,6 +19,7 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,7 +30,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
  * Measures verdicts on applications with Kafka's default timing, beside those of a release. Each runs in a new JVM. The
- * calls are those that the release has, and a setting makes them run as {@code verify()} does.
+ * calls are those that the release has.
  */
 public final class VerdictBenchmark {
     private static final Path FIRST_RESULT = RESULTS.resolve("first-result.txt");
@@ -93,19 +94,12 @@ public final class VerdictBenchmark {
                 Integer.toString(rows));
     }
 
-    private static Measurement measure(String application, Path checkout, String name) throws Exception {
-        return measure(application, checkout, name, "-Dtidemark.verdict.strict=true");
-    }
-
-    private static Measurement measure(String application, Path checkout, String name, String setting)
+    private static Measurement measure(String application, Path checkout, String name, String... settings)
             throws Exception {
-        return Measurement.of(
-                name,
-                checkout,
-                System.getProperty("java.class.path"),
-                setting,
-                (application.startsWith(REPLAY) ? OneReplay.class : One.class).getName(),
-                application);
+        List<String> arguments = new ArrayList<>(List.of(settings));
+        arguments.add((application.startsWith(REPLAY) ? OneReplay.class : One.class).getName());
+        arguments.add(application);
+        return Measurement.of(name, checkout, System.getProperty("java.class.path"), arguments.toArray(String[]::new));
     }
 
     /** Creates the tables of the guide's application, and returns the application. */
@@ -187,12 +181,10 @@ public final class VerdictBenchmark {
                         }
                     }
                 });
-                ExactlyOnceVerdict verdict = test.verdict();
-                System.out.println(verdict.report());
                 if (arguments[0].equals(WRONG_GUIDE) || arguments[0].equals(LOST_UPDATE)) {
-                    assertThat(verdict.findings()).isNotEmpty();
+                    assertThatThrownBy(test::verify).hasMessageContaining("BROKEN");
                 } else {
-                    verdict.assertHolds();
+                    System.out.println(test.verify().report());
                 }
                 if (!results.isEmpty()) {
                     Files.writeString(FIRST_RESULT, results.get(0).toString());

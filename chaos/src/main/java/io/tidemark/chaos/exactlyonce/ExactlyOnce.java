@@ -10,7 +10,6 @@ import io.tidemark.chaos.engine.plan.FaultSelection;
 import io.tidemark.chaos.engine.report.ReportFiles;
 import io.tidemark.chaos.engine.waiting.Timeouts;
 import io.tidemark.chaos.judge.report.Policy;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.numbered.Description;
@@ -21,7 +20,6 @@ import io.tidemark.chaos.numbered.described.OutputFormat;
 import io.tidemark.chaos.numbered.described.Promise;
 import io.tidemark.chaos.numbered.twins.Allowances;
 import io.tidemark.chaos.numbered.twins.Rounds;
-import io.tidemark.names.RunProperties;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.state.RecordText;
@@ -74,8 +72,6 @@ import org.jspecify.annotations.Nullable;
  */
 @ApiStatus.Stable
 public final class ExactlyOnce {
-
-    private static final String STRICT = "tidemark.verdict.strict";
 
     private final Cluster cluster;
     private final Map<String, LongFunction<? extends Collection<String>>> values = new HashMap<>();
@@ -528,7 +524,7 @@ public final class ExactlyOnce {
         return this;
     }
 
-    /** Lets {@link #verify} end at the first trial with a finding, as {@link #verdict} does. */
+    /** Lets the run end at the first trial with a finding. */
     public ExactlyOnce stopAtFirstFinding() {
         stopsAtFinding = true;
         return this;
@@ -593,7 +589,7 @@ public final class ExactlyOnce {
      *
      * <p>In the example, <code>${n}</code> stands for the number of the input, and <code>${n % 5}</code> for a remainder. JSON
      * without <code>${n}</code> gets the number in its own ids: in {@code id}, {@code eventId} and the like, and in an id that is
-     * named after the topic, such as {@code orderId} for {@code orders}. Without a description of the output, {@link #verify} also
+     * named after the topic, such as {@code orderId} for {@code orders}. Without a description of the output, the run also
      * varies the ids in nested envelopes and in headers, and keeps the form and the length of each id that has room for the number.
      * The run prints which fields it varies.
      *
@@ -756,29 +752,25 @@ public final class ExactlyOnce {
     }
 
     /**
-     * Runs the test like {@link #verdict}, and fails unless the verdict holds and no question is open. A question is open for each
-     * write that was neither compared nor allowed, and for each difference that only the owner of the application can judge.
-     *
-     * <p>It goes on after a finding, and reports each cause once. The trials that failed in the last run come first. What the
-     * application prints goes to files beside the page of the verdict.
+     * Runs the test, and fails unless the verdict holds. This is {@code verdict().assertHolds()}.
      *
      * @throws AssertionError with each cause, the line to paste for each question, and the address of the page. If no page is
      *     written, the whole report follows
      * @throws Exception as {@link #verdict} does
      */
     public ExactlyOnceVerdict verify() throws Exception {
-        return run(true).assertHolds();
+        return verdict().assertHolds();
     }
 
     /**
      * Runs the test and returns its verdict. On return all instances are stopped. Faults that the script does not heal
      * stay active until the end of the run.
      *
-     * <p>An open question gets an assumed answer, and stands in the headline of the report. With the setting
-     * {@code tidemark.verdict.strict=true}, the run is that of {@link #verify}, and an open question makes the conclusion
-     * {@code SHOWN_NOTHING}.
+     * <p>The verdict does not hold while a question is open. A question is open for each write that was neither compared nor allowed,
+     * and for each difference that only the owner of the application can judge.
      *
-     * <p>Prefer {@link #verify}, which checks more. The numbers of the inputs begin with six digits here, and with eight there.
+     * <p>The run goes on after a finding, and reports each cause once. The trials that failed in the last run come first. What the
+     * application prints goes to files beside the page of the verdict.
      *
      * <p>The verdict holds only if the output is written through the proxy. For a topic, the test compares the number
      * of records that have passed the proxy with the number in the topic. For a sink, it lets the requests through one
@@ -793,10 +785,7 @@ public final class ExactlyOnce {
      * @throws Exception if the script throws it
      */
     public ExactlyOnceVerdict verdict() throws Exception {
-        return run(RunProperties.isTrue(STRICT));
-    }
 
-    ExactlyOnceVerdict run(boolean isStrict) throws Exception {
         Pipeline.Factory made = factory;
         if (made == null || (inputs.isEmpty() && source == null)) {
             throw new IllegalStateException(
@@ -827,15 +816,15 @@ public final class ExactlyOnce {
         if (source != null && windowStep != null) {
             throw new IllegalStateException("closingWindows() sets the timestamps of records, so it needs from(topic)");
         }
-        Policy policy = new Policy(isStrict, allowed);
-        try (RunScope scope = new RunScope(cluster, policy.has(Option.FINDS_SERVICES));
-                VerdictRun run = new VerdictRun(description(made, policy, scope))) {
+
+        try (RunScope scope = new RunScope(cluster, true);
+                VerdictRun run = new VerdictRun(description(made, scope))) {
             run.begin();
             if (script != null) {
                 script.play(new ExactlyOnceRun(cluster, run));
             }
             VerdictRun.Result result = run.finish(ReportFiles.currentTest());
-            return ExactlyOnceVerdict.of(result.report(), isStrict ? Optional.of(result.shown()) : Optional.empty());
+            return ExactlyOnceVerdict.of(result.report(), Optional.of(result.shown()));
         }
     }
 
@@ -869,7 +858,7 @@ public final class ExactlyOnce {
         return List.copyOf(targets);
     }
 
-    private Description description(Pipeline.Factory first, Policy policy, RunScope scope) {
+    private Description description(Pipeline.Factory first, RunScope scope) {
         List<Description.Target> targets = targets();
         List<String> chain = laterStages.stream().map(Stage::input).toList();
         List<String> written = Stream.concat(
@@ -894,9 +883,7 @@ public final class ExactlyOnce {
                 isDescribed()
                         ? null
                         : new Description.Effects(
-                                policy.has(Option.VARIES_ALL_IDS)
-                                        ? Rounds.ofSeed(seed).ofEqualLength()
-                                        : Rounds.ofSeed(seed),
+                                Rounds.ofSeed(seed),
                                 new Allowances(ignored, repeatable, allowsRepeats, windowStep != null),
                                 logins,
                                 Map.copyOf(readers),
@@ -908,7 +895,7 @@ public final class ExactlyOnce {
                 hasAbortedInput,
                 isTransactional,
                 script != null,
-                policy.has(Option.VARIES_ALL_IDS) && !isDescribed() && inputRecords instanceof ExampleRecords example
+                !isDescribed() && inputRecords instanceof ExampleRecords example
                         ? example.varyingAllIds()
                         : inputRecords,
                 preparation,
@@ -916,7 +903,7 @@ public final class ExactlyOnce {
                 new FaultSelection(Set.copyOf(faults), kills, firstTrial, lastTrial, stopsAtFinding),
                 new Instances.Setup(seed, patience, hasSink, source != null, allowsCrashes),
                 List.copyOf(stages),
-                policy);
+                new Policy(allowed));
     }
 
     private static List<String> topics(String first, String... more) {

@@ -75,8 +75,8 @@ public record ExactlyOnceVerdict(
     }
 
     /**
-     * Returns BROKEN if there is a finding, SHOWN_NOTHING if no fault could be injected into the writes of the output or
-     * the run had to end early, INDETERMINATE if the outcome of an input record is unknown, and HOLDS otherwise.
+     * Returns BROKEN if there is a finding, SHOWN_NOTHING if a question is open, no fault could be injected into the writes of
+     * the output or the run had to end early, INDETERMINATE if the outcome of an input record is unknown, and HOLDS otherwise.
      */
     public Conclusion conclusion() {
         return ReportLines.reportOf(unknown).conclusion(!findings.isEmpty(), wasDisturbed());
@@ -116,12 +116,12 @@ public record ExactlyOnceVerdict(
     }
 
     /**
-     * Fails if the application did not process each record exactly once. Also fails if no fault could be injected into
-     * the writes of its output, or if the run had to end early, because then an application that loses records in a crash
+     * Fails if the application did not process each record exactly once. Also fails if a question is open. So it does
+     * if no fault could be injected into the writes of its output, or if the run had to end early, because then an application that loses records in a crash
      * would pass too. Unknown outcomes are not failures.
      *
-     * @throws AssertionError if the conclusion is BROKEN or SHOWN_NOTHING; the message contains {@link #report()}. After a run as that of
-     *     {@link ExactlyOnce#verify}, it has each cause and each question in a few lines, and leaves the rest to the page, if there is one
+     * @throws AssertionError if the conclusion is BROKEN or SHOWN_NOTHING; the message has each cause and each question in a few
+     *     lines, and leaves the rest to the page. Without a page, it contains {@link #report()}
      */
     public ExactlyOnceVerdict assertHolds() {
         // A test may have copied the verdict with other findings or kills.
@@ -210,8 +210,7 @@ public record ExactlyOnceVerdict(
     }
 
     /**
-     * Returns the conclusion, the findings with the evidence for the first three of a kind, and what was tried. After
-     * {@link ExactlyOnce#verify}, it has each cause once, with its trials.
+     * Returns the conclusion, each cause with its evidence and its trials, and what was tried.
      */
     public String report() {
         StringBuilder text = head();

@@ -31,7 +31,7 @@ record ExampleIds(String topic, List<ExampleField> fields) {
     private static final int SHORTEST_UNIQUE = 6;
 
     /**
-     * Returns the forms for the outermost ids of the value. Tests that call {@code verdict()} rely on exactly these.
+     * Returns the forms for the outermost ids of the value. A described output finds the number of its input in them.
      *
      * @param isKept true for an id that stays as the test has written it
      */

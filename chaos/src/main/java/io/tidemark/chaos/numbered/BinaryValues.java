@@ -2,7 +2,6 @@ package io.tidemark.chaos.numbered;
 
 import io.tidemark.chaos.engine.content.RecordDecoding;
 import io.tidemark.chaos.engine.traffic.TopicTraffic;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Question;
 import java.util.Arrays;
 import java.util.List;
@@ -36,11 +35,8 @@ final class BinaryValues {
                 .findFirst();
     }
 
-    /** Further fields give further comparisons, so {@code verdict()} decodes input only if the test asks for that. */
     List<ProducerRecord<byte[], byte[]>> decoded(List<ProducerRecord<byte[], byte[]>> records) {
-        return test.policy().has(Option.READS_CONTENT) || !settings.decoders().isEmpty()
-                ? records.stream().map(decoding::ofInput).toList()
-                : records;
+        return records.stream().map(decoding::ofInput).toList();
     }
 
     List<Question> questions() {
@@ -50,7 +46,6 @@ final class BinaryValues {
 
     /** Returns true if the run has to end, because a finding might only come from bytes that it cannot read. */
     boolean mustEndRun() {
-        return test.policy().has(Option.NEEDS_ANSWERS)
-                && questions().stream().anyMatch(one -> !test.policy().allows(one.difference()));
+        return questions().stream().anyMatch(one -> !test.policy().allows(one.difference()));
     }
 }

@@ -2,7 +2,6 @@ package io.tidemark.chaos.numbered;
 
 import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.judge.report.Coverage;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.numbered.described.Observation;
 import io.tidemark.chaos.numbered.described.Observation.Content;
@@ -117,8 +116,7 @@ final class EffectsCheck extends TwinCheck {
      */
     private void lookForFirstEffect() {
         long changes = traffic.services().allChanges();
-        boolean mayHaveWritten =
-                test.preparation() != null || (test.policy().has(Option.FINDS_SERVICES) && changes > 0);
+        boolean mayHaveWritten = test.preparation() != null || changes > 0;
         if (mayHaveWritten && changes != changesAtLook && count(false) == 0 && isPastInput()) {
             subject.readClosely();
             if (changesAtLook < 0 && count(false) == 0 && !input.closesWindows()) {

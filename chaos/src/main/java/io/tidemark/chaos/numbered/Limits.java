@@ -6,7 +6,6 @@ import io.tidemark.chaos.engine.traffic.TopicTraffic;
 import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.WorkCycle;
 import io.tidemark.chaos.judge.report.Coverage;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.numbered.described.DeadLetters;
 import io.tidemark.chaos.numbered.described.UndescribedWrites;
 import io.tidemark.chaos.numbered.trials.RunState;
@@ -27,7 +26,7 @@ record Limits(
         Coverage coverage = run.coverage;
         // The stages share one scope.
         test.stages().get(0).factory().report(coverage);
-        if (test.policy().has(Option.FINDS_SERVICES) && test.source() != null && !instances.isProcess(0)) {
+        if (test.source() != null && !instances.isProcess(0)) {
             coverage.notChecked(
                     Bypasses.SUBJECT, "they are not seen while the test's own thread runs code of the application");
         }

@@ -8,7 +8,6 @@ import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.WorkCycle;
 import io.tidemark.chaos.engine.waiting.RecoveryDecision;
 import io.tidemark.chaos.engine.waiting.StallDiagnosis.Fact;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.numbered.described.LongTransactions;
 import io.tidemark.chaos.numbered.described.Observation.Input;
 import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
@@ -66,10 +65,8 @@ final class LiveApplication implements ApplicationUnderTest {
 
     /** Lets what the application logs from now on belong to a trial. */
     void beginLog(String trial) {
-        if (test.policy().has(Option.KEEPS_LOGS)) {
-            output.beginLog(trial);
-            log.beginTrial();
-        }
+        output.beginLog(trial);
+        log.beginTrial();
     }
 
     /** Returns the exception that the application has printed in this trial, if there is one. */

@@ -14,7 +14,6 @@ import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.Trigger;
 import io.tidemark.chaos.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.engine.waiting.OutputStatus;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.numbered.trials.Injector;
@@ -101,8 +100,7 @@ final class LiveInjector implements Injector {
                         traffic.cycle(stage),
                         instances.instancesOf(stage),
                         instances.hasHiddenWrites(stage),
-                        replicated,
-                        test.policy().has(Option.FURTHER_TRIALS)))
+                        replicated))
                 .toList();
     }
 

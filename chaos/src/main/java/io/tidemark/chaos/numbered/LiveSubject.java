@@ -8,7 +8,6 @@ import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.Trigger;
 import io.tidemark.chaos.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.numbered.described.Observation.Input;
 import io.tidemark.chaos.numbered.readers.Places;
 import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
@@ -81,9 +80,7 @@ final class LiveSubject implements Subject {
         this.reader = new Places(
                 test.cluster(), traffic, settings.logins(), settings.allowances(), test.inputs(), binary.decoding);
         settings.readers().forEach(reader::add);
-        if (test.policy().has(Option.READS_CONTENT)) {
-            reader.splitBulkRequests(input::hasSent);
-        }
+        reader.splitBulkRequests(input::hasSent);
         input.whenPrepared(this::onPrepared);
     }
 

@@ -6,7 +6,6 @@ import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.instances.SourceCalls;
 import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.judge.report.Moment;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.numbered.InputProducer.Numbered;
 import io.tidemark.chaos.numbered.InputProducer.Place;
@@ -112,15 +111,14 @@ final class SeededInput implements AutoCloseable {
                 .partitions()
                 .forEach(partition ->
                         starts.put(partition.name(), partition.highWatermark().orElse(0)));
-        if (test.policy().has(Option.VARIES_ALL_IDS)) {
-            // Binary records and hashed ids do not show which numbers an earlier verdict has used, but it has used no
-            // more than these.
-            long earlier = test.cluster().partitions().stream()
-                    .filter(partition -> test.inputs().contains(partition.topic()))
-                    .mapToLong(partition -> partition.highWatermark().orElse(0))
-                    .sum();
-            next = rounds.map(all -> all.afterInputs(earlier % MOST_EARLIER)).orElse(0L);
-        }
+
+        // Binary records and hashed ids do not show which numbers an earlier verdict has used, but it has used no
+        // more than these.
+        long earlier = test.cluster().partitions().stream()
+                .filter(partition -> test.inputs().contains(partition.topic()))
+                .mapToLong(partition -> partition.highWatermark().orElse(0))
+                .sum();
+        next = rounds.map(all -> all.afterInputs(earlier % MOST_EARLIER)).orElse(0L);
     }
 
     /** Sets what is asked for the first number when it is needed. Only then may a sink be readable. */

@@ -6,7 +6,6 @@ import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Exhibit;
 import io.tidemark.chaos.judge.report.Mistake;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.Violation;
@@ -73,8 +72,7 @@ record Summary(
 
     /** A key that one of Kafka's serializers has made of a number is shown as that number. */
     private Violation withReadableKey(Violation one) {
-        if (!test.policy().has(Option.READS_CONTENT)
-                || !one.isOfOneInput()
+        if (!one.isOfOneInput()
                 || !input.hasSent(one.number())
                 || one.key().chars().noneMatch(Character::isISOControl)) {
             return one;

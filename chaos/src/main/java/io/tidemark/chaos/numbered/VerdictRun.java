@@ -13,7 +13,6 @@ import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.WorkFilter;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.gateway.OpenTransactions;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.numbered.described.LongTransactions;
 import io.tidemark.chaos.numbered.described.Observation.Input;
@@ -88,12 +87,10 @@ public final class VerdictRun implements AutoCloseable {
                 new Traffic(gateways, test.source() == null ? WorkFilter.ALL : new WorkFilter(true, firstOutputs, ""));
         this.instances = new Instances(test.setup(), traffic, events::note);
         gateways.intercept(traffic);
-        this.output = new RunOutput(test.policy(), () -> ClusterSecrets.of(test.cluster()));
+        this.output = new RunOutput(() -> ClusterSecrets.of(test.cluster()));
         this.logged = new LoggedExceptions(instances);
         this.progress = new Progress(traffic::joining, output::print);
-        if (test.policy().has(Option.KEEPS_LOGS)) {
-            progress.beSparing();
-        }
+        progress.beSparing();
         this.waits = new SupervisedWaits(this::supervise);
         this.run = new RunState(
                 new RunState.Terms(
@@ -172,9 +169,7 @@ public final class VerdictRun implements AutoCloseable {
     }
 
     public void begin() {
-        if (test.policy().has(Option.SHORT_WAITS)) {
-            gateways.shortenWaits();
-        }
+        gateways.shortenWaits();
         instances.startAll();
         if (test.effects() != null) {
             gateways.shortenFetches();

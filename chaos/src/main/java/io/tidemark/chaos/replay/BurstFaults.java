@@ -197,7 +197,7 @@ public final class BurstFaults {
     private List<ApplicationProfile> profilesOf(Traffic traffic) {
         return IntStream.range(0, stages)
                 .mapToObj(stage -> new ApplicationProfile(
-                        traffic.cycle(stage), stages == 1 ? List.of(0, 1) : List.of(stage), false, replicated, true))
+                        traffic.cycle(stage), stages == 1 ? List.of(0, 1) : List.of(stage), false, replicated))
                 .toList();
     }
 

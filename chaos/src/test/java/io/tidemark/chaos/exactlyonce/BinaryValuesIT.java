@@ -49,11 +49,6 @@ class BinaryValuesIT extends Bookshop {
     }
 
     @Test
-    void releasedVerdictNeedsNoDecoder() throws Exception {
-        assertThat(billing(false).verdict().conclusion()).isEqualTo(Conclusion.HOLDS);
-    }
-
-    @Test
     void repeatMayHaveAnotherTime() throws Exception {
         ExactlyOnceVerdict verdict = StrictRun.of(billing(false).decoding("bills", BinaryValuesIT::billOf));
 

@@ -59,7 +59,7 @@ abstract class Bookshop {
     }
 
     ExactlyOnceVerdict verdict(Handler handler) throws Exception {
-        return test.pipeline(1, handling(handler)).verdict();
+        return test.stopAtFirstFinding().pipeline(1, handling(handler)).verdict();
     }
 
     Pipeline.Factory handling(Handler handler) {

@@ -71,15 +71,6 @@ class BypassIT {
     }
 
     @Test
-    void releasedCallKeepsItsConclusion() throws Exception {
-        assertThat(test(instance -> billing(instance, () -> call(bank)))
-                        .verdict()
-                        .assertHolds()
-                        .questions())
-                .isEmpty();
-    }
-
-    @Test
     void asksNothingAboutTheStartTheTestOrAnswersToCallers() throws Exception {
         AtomicReference<HttpServer> own = new AtomicReference<>();
         ExactlyOnce test = test(instance -> Pipeline.of(() -> {

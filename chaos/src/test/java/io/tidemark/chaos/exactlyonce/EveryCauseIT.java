@@ -74,7 +74,7 @@ class EveryCauseIT extends Bookshop {
                         new StringSerializer())
                 .toSink(this::payments)
                 .pipeline(1, careless(PAY))
-                .run(true);
+                .verdict();
 
         Cause skip = assertRepeatAndSkip(verdict);
         assertThatThrownBy(verdict::assertHolds)
@@ -96,7 +96,7 @@ class EveryCauseIT extends Bookshop {
     @Tag("long")
     void rowsHaveEachCauseOnceAndThePrintedCallRepeatsIt() throws Exception {
         ExactlyOnceVerdict verdict =
-                test.patience(SHORT_PATIENCE).pipeline(1, careless(PAY)).run(true);
+                test.patience(SHORT_PATIENCE).pipeline(1, careless(PAY)).verdict();
 
         assertRepeatAndSkip(verdict);
         assertThat(verdict.page().orElseThrow())
@@ -110,7 +110,7 @@ class EveryCauseIT extends Bookshop {
                     .map(name -> name.group(1))
                     .toList();
             assertThat(reportOf(test.trialsBetween(names.get(0), names.get(names.size() - 1))
-                                    .run(true))
+                                    .verdict())
                             .violations())
                     .anyMatch(one ->
                             one.cause().mistake().equals(mistake.first().cause().mistake()));
@@ -131,7 +131,7 @@ class EveryCauseIT extends Bookshop {
                 })
                 .pipeline(1, careless(PAY));
 
-        assertThatThrownBy(() -> test.run(true)).hasMessage("the end of the JVM");
+        assertThatThrownBy(() -> test.verdict()).hasMessage("the end of the JVM");
 
         assertThat(folder.resolve("verdict.html"))
                 .content()
@@ -143,7 +143,7 @@ class EveryCauseIT extends Bookshop {
     void totalCountsAnewAfterEachFinding() throws Exception {
         assertRepeatAndSkip(test.patience(SHORT_PATIENCE)
                 .pipeline(1, careless("update account set total = total + 30 where ? is not null"))
-                .run(true));
+                .verdict());
     }
 
     @Test
@@ -164,7 +164,7 @@ class EveryCauseIT extends Bookshop {
                                     laterAttempts.schedule(() -> run(direct, PAY, order.value()), 45, TimeUnit.SECONDS);
                         }
                     }))
-                    .run(true));
+                    .verdict());
 
             assertThat(report.violations()).map(Violation::damage).containsOnly(Damage.DUPLICATED);
             assertThat(report.trials()).map(TrialResult::outcome).contains(TrialResult.Outcome.LATE);
@@ -190,7 +190,7 @@ class EveryCauseIT extends Bookshop {
     }
 
     private List<String> faultsOfANewBuild() throws Exception {
-        ExactlyOnceVerdict verdict = test.run(true);
+        ExactlyOnceVerdict verdict = test.verdict();
         // A page from before the start of the JVM is one of an earlier build.
         Files.setLastModifiedTime(verdict.page().orElseThrow(), FileTime.fromMillis(0));
         return reportOf(verdict).trials().stream()

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.chaos.Conclusion;
-import io.tidemark.requests.ClientFault;
 import java.nio.file.Files;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,18 +29,18 @@ class OpenQuestionsIT extends Bookshop {
     }
 
     @Test
-    void verdictHoldsAndHasTheQuestionInItsHeadline() throws Exception {
+    void verdictReturnsTheQuestionAndDoesNotHold() throws Exception {
         logEachAttempt();
 
-        ExactlyOnceVerdict verdict = test.verdict().assertHolds();
+        ExactlyOnceVerdict verdict = test.verdict();
 
+        assertThatThrownBy(verdict::assertHolds).hasMessageContaining("If so, add " + LINE);
         assertThat(verdict.questions()).singleElement().satisfies(open -> {
             assertThat(open.line()).isEqualTo(LINE);
             assertThat(open.seen())
                     .contains("left 2 rows in payment_log", "it appeared after: instance 0 killed before");
         });
-        assertThat(Files.readString(verdict.page().orElseThrow()))
-                .contains("conclusion open", "HOLDS with 1 open question");
+        assertThat(Files.readString(verdict.page().orElseThrow())).contains("SHOWN_NOTHING with 1 open question");
     }
 
     @Test
@@ -54,23 +53,6 @@ class OpenQuestionsIT extends Bookshop {
                 test.allowing("further entries in payment_log").verify();
         assertThat(verdict.conclusion()).isEqualTo(Conclusion.HOLDS);
         assertThat(verdict.report()).contains("further entries in payment_log: allowed by the test");
-    }
-
-    @Test
-    void verdictAsksInsteadOfAddingAKill() throws Exception {
-        run(direct, "create table entry(id varchar primary key, token uuid default random_uuid())");
-        test.only(ClientFault.KILL)
-                .pipeline(
-                        1,
-                        handling((order, database, producer) ->
-                                run(database, "merge into entry(id) values (?)", order.value())));
-
-        ExactlyOnceVerdict verdict = test.verdict().assertHolds();
-
-        assertThat(verdict.questions())
-                .extracting(OpenQuestion::difference)
-                .containsExactly("unchecked values in entry.token");
-        assertThat(verdict.report()).doesNotContain("before and after a second delivery");
     }
 
     @Test

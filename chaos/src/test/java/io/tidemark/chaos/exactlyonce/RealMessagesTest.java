@@ -161,7 +161,7 @@ class RealMessagesTest {
 
     @Test
     void numbersKeepTheirLength() {
-        Rounds rounds = Rounds.ofSeed(79).ofEqualLength();
+        Rounds rounds = Rounds.ofSeed(79);
 
         assertThat(List.of(rounds.from(0), rounds.afterInputs(17_000)))
                 .allMatch(number -> number.toString().length() == Rounds.DIGITS);

@@ -45,13 +45,13 @@ class SilentInstanceIT extends Bookshop {
 
     @Test
     void outputThatOnlyARestartBringsIsAQuestion() throws Exception {
-        // A released test has a timeout that leaves no room for its patience.
-        test.patience(Duration.ofHours(1));
+        test.patience(PATIENCE);
 
         ExactlyOnceVerdict verdict = failingSend((started, consumer, order) -> pause(started, Duration.ofHours(1)))
                 .verdict();
 
-        assertThat(verdict.assertHolds().questions())
+        assertThat(verdict.conclusion()).as(verdict.report()).isEqualTo(Conclusion.SHOWN_NOTHING);
+        assertThat(verdict.questions())
                 .extracting(OpenQuestion::difference)
                 .containsExactly("a restart after " + TRIAL);
     }
@@ -157,7 +157,7 @@ class SilentInstanceIT extends Bookshop {
     }
 
     private ExactlyOnceVerdict judge(OnError onError) throws Exception {
-        return failingSend(onError).run(true);
+        return failingSend(onError).verdict();
     }
 
     private ExactlyOnce failingSend(OnError onError) {

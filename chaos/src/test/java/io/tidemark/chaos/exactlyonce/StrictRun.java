@@ -5,6 +5,6 @@ public final class StrictRun {
     private StrictRun() {}
 
     public static ExactlyOnceVerdict of(ExactlyOnce test) throws Exception {
-        return test.stopAtFirstFinding().run(true);
+        return test.stopAtFirstFinding().verdict();
     }
 }

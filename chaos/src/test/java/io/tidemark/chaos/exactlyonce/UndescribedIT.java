@@ -186,7 +186,7 @@ class UndescribedIT extends Bookshop {
                 })
                 .politely());
 
-        assertThat(test.verdict().assertHolds().report())
+        assertThat(test.verdict().report())
                 .contains("ledger: 12 rows for 12 inputs", ".allowing(\"changes in bills without input\")");
     }
 

@@ -56,7 +56,7 @@ class VerdictSecretsIT extends Bookshop {
                                     instance,
                                     started ->
                                             announce(started, chat.getAddress().getPort())))
-                    .run(true)
+                    .verdict()
                     .page()
                     .orElseThrow();
         } finally {

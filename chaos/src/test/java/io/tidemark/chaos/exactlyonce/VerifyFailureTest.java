@@ -15,14 +15,13 @@ import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Tests the message with which {@code verify()} fails. */
 class VerifyFailureTest {
     private static final String PAGE = "file:///" + "folder/".repeat(20) + "verdict.html";
 
-    private final Coverage coverage = new Coverage(new Policy(true, Set.of()));
+    private final Coverage coverage = new Coverage(Policy.ALLOWS_NOTHING);
 
     private ExactlyOnceVerdict verdict(String page, Violation... violations) {
         coverage.notChecked("static fields", "they survive a kill");

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /** How the undisturbed work of a slow or large application is recorded, on models. */
 class BaselineTest {
-    private static final Policy STRICT = new Policy(true, Set.of());
+
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
     private static Application inserting(int oldRows, long workMs) {
@@ -41,7 +41,7 @@ class BaselineTest {
     }
 
     private static Recorder recorderOf(Subject subject) {
-        return new Recorder(subject, new Allowances(Set.of(), Set.of(), false), Policy.LENIENT, PATIENCE);
+        return new Recorder(subject, new Allowances(Set.of(), Set.of(), false), Policy.ALLOWS_NOTHING, PATIENCE);
     }
 
     @Test
@@ -65,9 +65,9 @@ class BaselineTest {
         assertThat(recorder.model().orElseThrow().disagreements()).isEmpty();
     }
 
-    private static long timeOfBaselineMs(Application application, Policy policy) {
+    private static long timeOfBaselineMs(Application application) {
         ModelSubject subject = new ModelSubject(application, 1);
-        Recorder recorder = new Recorder(subject, new Allowances(Set.of(), Set.of(), false), policy, PATIENCE);
+        Recorder recorder = recorderOf(subject);
         recorder.warmUp(() -> {});
         recorder.learn();
         assertThat(recorder.model().orElseThrow().numbers(subject.look())).hasSameSizeAs(subject.backend.log);
@@ -78,15 +78,15 @@ class BaselineTest {
     void batchEndsWithItsCommitAndItsUsualEffects() {
         Application application = inserting(0, 1);
 
-        assertThat(timeOfBaselineMs(application, STRICT))
-                .isLessThanOrEqualTo(timeOfBaselineMs(application, Policy.LENIENT) - 600);
+        // With a quiet time after each batch, it would take more than 3.9 s.
+        assertThat(timeOfBaselineMs(application)).isLessThan(3_400);
     }
 
     @Test
     void applicationThatWritesAfterItsCommitKeepsItsQuietTimes() {
         Application application = inserting(0, 200).with(Flaw.COMMITS_AT_POLL);
 
-        assertThat(timeOfBaselineMs(application, STRICT)).isEqualTo(timeOfBaselineMs(application, Policy.LENIENT));
+        assertThat(timeOfBaselineMs(application)).isGreaterThan(18_500);
     }
 
     /** Gets no CPU time near the end of a baseline, with a fetch under way, and catches up right after it. */

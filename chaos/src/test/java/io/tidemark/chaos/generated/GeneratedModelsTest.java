@@ -42,11 +42,6 @@ class GeneratedModelsTest {
     }
 
     @Test
-    void propertiesOfVerdictHoldForModels() throws InterruptedException {
-        Seeds.checkModels(Call.VERDICT, LongStream.concat(LongStream.range(0, 12), LongStream.of(1_066, 1_144)));
-    }
-
-    @Test
     void propertiesHoldForDescribedOutputs() throws InterruptedException {
         Seeds.checkModels(Call.DESCRIBED, LongStream.range(0, 40));
     }
@@ -56,10 +51,7 @@ class GeneratedModelsTest {
         Design design = Generator.design(898_208_109);
         ModelSubject subject = new ModelSubject(design.variant(), design.seed());
         Recorder recorder = new Recorder(
-                subject,
-                new Allowances(Set.of(), Set.of(), false),
-                new Policy(true, Set.of()),
-                Timeouts.DEFAULT_PATIENCE);
+                subject, new Allowances(Set.of(), Set.of(), false), Policy.ALLOWS_NOTHING, Timeouts.DEFAULT_PATIENCE);
         recorder.warmUp(() -> {});
         recorder.learn();
         IntStream.range(1, Rounds.SIZE).forEach(input -> subject.send(1));

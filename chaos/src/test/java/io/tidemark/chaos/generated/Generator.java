@@ -16,7 +16,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -53,20 +52,9 @@ final class Generator {
     }
 
     static Design design(long seed) {
-        return design(seed, form -> true);
-    }
 
-    /** Draws a design without overwritten values that name no order, and without bulk requests. Only {@code verify()} compares those. */
-    static Design forVerdict(long seed) {
-        return design(seed, form -> form.work() != Work.LAST_VALUE && form.work() != Work.BULK);
-    }
-
-    private static Design design(long seed, Predicate<Application> fits) {
         Generator generator = new Generator(seed);
-        Application correct = Stream.generate(() -> generator.shaped(seed))
-                .filter(fits)
-                .findFirst()
-                .orElseThrow();
+        Application correct = generator.shaped(seed);
         Application wrong = generator.wrong(correct);
         return new Design(seed, correct, wrong, generator.variant(wrong), generator.faults(correct, wrong));
     }

@@ -2,9 +2,6 @@ package io.tidemark.chaos.generated;
 
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.generated.Application.Extra;
-import io.tidemark.chaos.generated.Application.Flaw;
-import io.tidemark.chaos.generated.Application.Guard;
-import io.tidemark.chaos.generated.Application.Handling;
 import io.tidemark.chaos.generated.Application.Work;
 import java.util.Set;
 import java.util.TreeSet;
@@ -13,8 +10,6 @@ import java.util.TreeSet;
 final class JudgeProperties {
     /** A run that stops early cannot list the questions of its later trials. */
     private static final int MOST_RUNS_WITH_LINES = 3;
-
-    private static final String RESTART = "a restart after ";
 
     private final Design design;
     private final Judge judge;
@@ -35,9 +30,7 @@ final class JudgeProperties {
         NAMES_ROWS_AND_SPEED_GRANT_NO_PASS,
         /** This one checks the generator and the oracle. */
         CORRECT_FORM_DOES_NO_HARM,
-        /** {@code verdict()} assumes an answer, but shows the question. */
-        HARM_NEVER_PASSES_WITHOUT_A_QUESTION,
-        /** Harm is a finding, unless the manual says that it is only a question. */
+        /** Harm to a described output is a finding. */
         PLAIN_HARM_IS_BROKEN,
         DESCRIBED_CORRECT_FORM_HOLDS
     }
@@ -75,81 +68,8 @@ final class JudgeProperties {
         }
     }
 
-    /** Checks the properties of {@code verdict()} without a description. */
-    void checkVerdict() throws Exception {
-        Application correct = design.correct();
-        Set<String> lines = new TreeSet<>();
-        Judgement last = run(correct, lines);
-        tally.addCorrectForm(last);
-        for (int runs = 1; ; runs++) {
-            require(!last.isHarmed(), Property.CORRECT_FORM_DOES_NO_HARM, correct, lines, last);
-            require(
-                    last.conclusion() != Conclusion.BROKEN
-                            || isAssumedHarmful(correct)
-                            || isLogWithoutASign(correct, lines, last),
-                    Property.NO_HARM_IS_NEVER_BROKEN,
-                    correct,
-                    lines,
-                    last);
-            boolean hasNewLines = lines.addAll(last.lines());
-            if (last.passes()) {
-                break;
-            }
-            require(
-                    runs <= MOST_RUNS_WITH_LINES && hasNewLines,
-                    Property.LINES_LET_THE_CORRECT_FORM_PASS,
-                    correct,
-                    lines,
-                    last);
-            last = run(correct, lines);
-        }
-        // The questions of the correct form are answered, so one that is left is about the mistake. But verdict() asks
-        // both forms
-        // about a restart during a pause, and about a date beside a rejected order.
-        Application wrong = design.wrong();
-        lines.removeIf(line -> line.startsWith(RESTART) || line.startsWith("another value in " + wrong.target() + "."));
-        Judgement judgement = run(wrong, lines);
-        tally.addWrongForm(judgement);
-        if (judgement.isHarmed() && judgement.passes()) {
-            require(
-                    !judgement.lines().isEmpty(),
-                    Property.HARM_NEVER_PASSES_WITHOUT_A_QUESTION,
-                    wrong,
-                    lines,
-                    judgement);
-            require(isAssumedHarmless(wrong, judgement), Property.PLAIN_HARM_IS_BROKEN, wrong, lines, judgement);
-        }
-    }
-
-    /** Returns true if a correct form has a difference for which the manual says that {@code verdict()} reports a finding. */
-    private static boolean isAssumedHarmful(Application form) {
-        return form.extra() == Extra.READING_POST
-                || form.guard() == Guard.BODY_KEY
-                || form.handling() == Handling.FAILED_REPLY
-                || form.extra() == Extra.OUTBOX;
-    }
-
-    /** Returns true if the harm of a form may be a difference that {@code verdict()} passes with a question, as the manual says. */
-    private static boolean isAssumedHarmless(Application form, Judgement judgement) {
-        return form.names().isSuggestive()
-                || Set.of(Flaw.UNGUARDED_ARCHIVE, Flaw.UPDATE_MATCHES_NO_ROW, Flaw.ONE_KEY, Flaw.REJECTS_ALL)
-                        .contains(form.flaw())
-                || form.extra() == Extra.POSTED_CODE
-                || form.guard() == Guard.FRESH_EVENT_ID
-                || form.work() == Work.MOVE_DATE
-                || form.work() == Work.RUNNING_BALANCE
-                || judgement.harm().stream().anyMatch(harm -> harm.kind() == Oracle.Kind.TWO_OUTCOMES)
-                || asksAboutARestart(form, judgement);
-    }
-
-    /** {@code verdict()} restarts an instance that pauses, which brings back what it has dropped. */
-    private static boolean asksAboutARestart(Application form, Judgement judgement) {
-        return form.handling() == Handling.PAUSE_AND_DROP
-                && judgement.lines().stream().anyMatch(line -> line.startsWith(RESTART));
-    }
-
     /** Checks the properties of a described output. An order that is set aside needs no output, whatever else it has left. */
-    void checkDescribed(boolean isStrict) throws Exception {
+    void checkDescribed() throws Exception {
         Judgement correct = run(design.correct(), Set.of());
         tally.addCorrectForm(correct);
         require(!correct.isHarmed(), Property.CORRECT_FORM_DOES_NO_HARM, design.correct(), Set.of(), correct);
@@ -165,12 +85,7 @@ final class JudgeProperties {
         boolean isOutputHarmed = wrong.harm().stream().anyMatch(harm -> harm.kind() != Oracle.Kind.TWO_OUTCOMES);
         boolean isBroken = wrong.conclusion() == Conclusion.BROKEN;
         require(wrong.isHarmed() || !isBroken, Property.NO_HARM_IS_NEVER_BROKEN, form, Set.of(), wrong);
-        require(
-                !isOutputHarmed || isBroken || (!isStrict && asksAboutARestart(form, wrong)),
-                Property.PLAIN_HARM_IS_BROKEN,
-                form,
-                Set.of(),
-                wrong);
+        require(!isOutputHarmed || isBroken, Property.PLAIN_HARM_IS_BROKEN, form, Set.of(), wrong);
     }
 
     private Judgement run(Application form, Set<String> lines) throws Exception {

@@ -42,7 +42,7 @@ final class ModelInjector implements Injector {
 
     @Override
     public List<ApplicationProfile> profiles() {
-        return List.of(new ApplicationProfile(subject.cycles().get(0), List.of(0), false, Set.of(), true));
+        return List.of(new ApplicationProfile(subject.cycles().get(0), List.of(0), false, Set.of()));
     }
 
     @Override

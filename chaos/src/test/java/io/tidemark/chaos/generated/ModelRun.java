@@ -50,18 +50,14 @@ final class ModelRun {
                 new FaultSelection(design.faults(), OptionalInt.empty(), "", "", design.seed() % ONE_IN != 1);
         List<OutputCheck> checks = new ArrayList<>();
         this.design = design;
-        Rounds rounds = Rounds.ofSeed(design.seed());
-        this.subject = new ModelSubject(
-                form,
-                design.seed(),
-                policy.has(Policy.Option.VARIES_ALL_IDS) ? rounds.ofEqualLength() : rounds,
-                isDescribed);
+
+        this.subject = new ModelSubject(form, design.seed(), Rounds.ofSeed(design.seed()), isDescribed);
         this.allowances = new Allowances(Set.of(), form.repeatableTopics(), false, form.flush() == Flush.WINDOW);
         this.run = new RunState(
                 new RunState.Terms(
                         policy, selection, Timeouts.DEFAULT_PATIENCE, design.seed(), isDescribed, false, false),
                 progress,
-                new RunOutput(Policy.LENIENT, () -> Secrets.UNKNOWN));
+                RunOutput.withoutLogs(() -> Secrets.UNKNOWN));
         this.supervisor = new Supervisor(run, subject);
         this.backlog = new Backlog(run, subject, supervisor, checks);
         this.check = isDescribed
@@ -73,8 +69,7 @@ final class ModelRun {
 
     static Judgement judge(Call call, Design design, Application form, Set<String> allowed, Tally tally) {
         try (Progress silent = new Progress(List::of, line -> {})) {
-            ModelRun run = new ModelRun(
-                    design, form, call == Call.DESCRIBED, new Policy(call.isStrict(design.seed()), allowed), silent);
+            ModelRun run = new ModelRun(design, form, call == Call.DESCRIBED, new Policy(allowed), silent);
             Judgement judgement = run.judgementOf(run.verify());
             int faults = run.subject.backend.network.triggered();
             if (judgement.passes() && faults == 0) {

@@ -64,7 +64,7 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
     private Optional<Snapshot> seen = Optional.empty();
 
     ModelSubject(Application form, long seed) {
-        this(form, seed, Rounds.ofSeed(seed).ofEqualLength(), false);
+        this(form, seed, Rounds.ofSeed(seed), false);
     }
 
     ModelSubject(Application form, long seed, Rounds rounds, boolean isDescribed) {

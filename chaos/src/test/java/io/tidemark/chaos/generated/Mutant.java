@@ -16,8 +16,8 @@ enum Mutant {
             198),
     RULE_3_SIGN_RAISES_NO_QUESTION(
             "numbered/twins/Doubt",
-            "NEEDS_ANSWERS) ? hasSign :",
-            "NEEDS_ANSWERS) ? false :",
+            "return !hasSign && ",
+            "return ",
             JudgeProperties.Property.NO_HARM_IS_NEVER_BROKEN,
             92),
     RULE_3_WAIVER_IS_WIDER_THAN_ITS_REASON(
@@ -80,20 +80,7 @@ enum Mutant {
             "List.of()",
             JudgeProperties.Property.HARM_NEVER_PASSES,
             12),
-    VERDICT_ASSUMES_THAT_ALL_IS_HARMLESS(
-            "numbered/twins/Doubt",
-            "? hasSign : isAssumedHarmless)",
-            "? hasSign : true)",
-            JudgeProperties.Property.PLAIN_HARM_IS_BROKEN,
-            9,
-            Call.VERDICT),
-    VERDICT_HIDES_WHAT_IT_ASSUMES(
-            "numbered/twins/Doubt",
-            "return hasSign || !convicts(policy);",
-            "return hasSign;",
-            JudgeProperties.Property.HARM_NEVER_PASSES_WITHOUT_A_QUESTION,
-            2,
-            Call.VERDICT),
+
     DESCRIBED_OUTPUT_MAY_REPEAT(
             "numbered/described/Promise",
             "same.size() > wanted && !allowsRepeats",

@@ -11,14 +11,9 @@ import java.util.Set;
  * @param instances the numbers of its instances
  * @param hasHiddenWrites true if it writes to its sink without a gateway
  * @param replicated the topics that have a partition with two replicas in sync
- * @param hasFurtherTrials true if the run may have more trials than that of a released call
  */
 public record ApplicationProfile(
-        WorkCycle cycle,
-        List<Integer> instances,
-        boolean hasHiddenWrites,
-        Set<String> replicated,
-        boolean hasFurtherTrials) {
+        WorkCycle cycle, List<Integer> instances, boolean hasHiddenWrites, Set<String> replicated) {
     boolean hasPeers() {
         return instances.size() > 1;
     }

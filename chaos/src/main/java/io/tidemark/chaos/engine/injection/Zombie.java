@@ -43,9 +43,7 @@ final class Zombie {
         // In an unknown protocol, the first request may be the check for a duplicate, and a later one the write.
         Stream<Step> outputs = writes.stream()
                 .filter(step -> step.equals(writes.get(0))
-                        || (profile.hasFurtherTrials()
-                                && step.isToService()
-                                && cycle.opaque().contains(step)));
+                        || (step.isToService() && cycle.opaque().contains(step)));
         return cycle.has(Role.COMMIT) ? Stream.concat(cycle.with(Role.COMMIT), outputs) : cycle.atWork();
     }
 

@@ -10,7 +10,7 @@ import java.util.Set;
  * @param kills the number of kills; empty for one at each point
  * @param firstTrial the name of the first trial to run; empty for all trials
  * @param lastTrial the name of the last one
- * @param stopsAtFinding true if a strict run ends at its first finding too
+ * @param stopsAtFinding true if the run ends at its first finding
  */
 public record FaultSelection(
         Set<ClientFault> kinds, OptionalInt kills, String firstTrial, String lastTrial, boolean stopsAtFinding) {

@@ -62,13 +62,7 @@ public final class ReportPage {
     }
 
     private String conclusion() {
-        return Html.element(
-                        "p",
-                        "conclusion "
-                                + (!report.passes()
-                                        ? "fails"
-                                        : report.questions().isEmpty() ? "passes" : "open"),
-                        ReportText.headline(report))
+        return Html.element("p", "conclusion " + (report.passes() ? "passes" : "fails"), ReportText.headline(report))
                 + list("findings", ReportText.whyNotShown(report));
     }
 

@@ -3,7 +3,6 @@ package io.tidemark.chaos.engine.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.judge.report.Policy;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.html.Html;
 import io.tidemark.logged.DivertedConsole;
@@ -21,7 +20,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The console and the files of one run. A strict run takes the name of its page at its start, and keeps its logs and its failed
+ * The console and the files of one run. A run takes the name of its page at its start, and keeps its logs and its failed
  * trials beside it. If there is no place for them, the application prints to the console.
  */
 public final class RunOutput implements AutoCloseable {
@@ -36,8 +35,8 @@ public final class RunOutput implements AutoCloseable {
     }
 
     /** Call it in the thread of the test, before the application starts. */
-    public RunOutput(Policy policy, Supplier<Secrets> secrets) {
-        this(policy, secrets, ReportFiles::currentTest, false);
+    public RunOutput(Supplier<Secrets> secrets) {
+        this(secrets, divert(secrets, ReportFiles.currentTest(), false));
     }
 
     /**
@@ -45,14 +44,22 @@ public final class RunOutput implements AutoCloseable {
      *
      * @param test returns the full name of the test's class, and its method
      */
-    public RunOutput(Policy policy, Supplier<Secrets> secrets, Supplier<String> test) {
-        this(policy, secrets, test, true);
+    public RunOutput(Supplier<Secrets> secrets, Supplier<String> test) {
+        this(secrets, divert(secrets, test.get(), true));
     }
 
-    private RunOutput(Policy policy, Supplier<Secrets> secrets, Supplier<String> test, boolean withSharedThreads) {
+    public RunOutput(Policy unused, Supplier<Secrets> secrets, Supplier<String> test) {
+        this(secrets, test);
+    }
+
+    private RunOutput(Supplier<Secrets> secrets, Optional<Diverted> diverted) {
         this.secrets = secrets;
-        this.diverted =
-                policy.has(Option.KEEPS_LOGS) ? divert(secrets, test.get(), withSharedThreads) : Optional.empty();
+        this.diverted = diverted;
+    }
+
+    /** Returns an output that keeps no logs and no failed trials, for an application that prints nothing. */
+    public static RunOutput withoutLogs(Supplier<Secrets> secrets) {
+        return new RunOutput(secrets, Optional.empty());
     }
 
     private static Optional<Diverted> divert(Supplier<Secrets> secrets, String test, boolean withSharedThreads) {

@@ -35,7 +35,7 @@ public abstract class ApplicationWait {
 
     /** Creates a wait that restarts nothing. */
     protected ApplicationWait(Time time, Duration patience) {
-        this(time, new Timeouts(patience, Duration.ZERO, false, false), "", new EarlierStalls());
+        this(time, new Timeouts(patience, Duration.ZERO, false), "", new EarlierStalls());
     }
 
     /** See {@link Recovery#Recovery} for the last two arguments. */

@@ -12,7 +12,7 @@ import java.time.Duration;
  *      |                                                               |
  *      +-------------------------------+-------------------------------+
  *                                      |  stalled, and a restart hides nothing: RESTART
- *                                      |  out of patience, or stalled and not strict: RESTART_IN_DOUBT
+ *                                      |  out of patience: RESTART_IN_DOUBT
  *                                      v
  *                                  RESTARTED
  *
@@ -124,7 +124,7 @@ public final class Recovery {
         }
         // A second long wait could only raise the same question again.
         boolean isOpen = earlierStalls.isOpen(fault) && state == State.PROMPTED;
-        if (!timeouts.restartsLate() || isOutOfPatience() || (isOpen && hasPassed(timeouts.stalled(), progressNanos))) {
+        if (isOutOfPatience() || (isOpen && hasPassed(timeouts.stalled(), progressNanos))) {
             state = State.RESTARTED;
             earlierStalls.onDoubt(fault);
             return restart(RecoveryDecision.RESTART_IN_DOUBT, seen);

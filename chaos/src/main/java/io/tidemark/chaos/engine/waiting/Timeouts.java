@@ -8,9 +8,8 @@ import java.time.Duration;
  * @param patience the longest time without progress, which the test sets
  * @param quiet the time without a change after which the output is examined
  * @param stalled the time without output after which a restart is due, if it can hide no loss
- * @param restartsLate false if a restart that may hide a loss comes as soon as the output has stalled, as in {@code verdict()}
  */
-public record Timeouts(Duration patience, Duration quiet, Duration stalled, boolean restartsLate) {
+public record Timeouts(Duration patience, Duration quiet, Duration stalled) {
     /** Longer than Kafka's clients wait for a response or for their own end by default, which is 30 seconds. */
     public static final Duration DEFAULT_PATIENCE = Duration.ofSeconds(60);
 
@@ -40,11 +39,10 @@ public record Timeouts(Duration patience, Duration quiet, Duration stalled, bool
      * @param latency how long the application takes for the records of a trial
      * @param hasSource true if the application reads no topic, and so waits for no rebalance
      */
-    public Timeouts(Duration patience, Duration latency, boolean hasSource, boolean restartsLate) {
+    public Timeouts(Duration patience, Duration latency, boolean hasSource) {
         this(
                 patience,
                 QUIET.plus(latency.multipliedBy(2)),
-                (hasSource ? SOURCE_STALLED : CONSUMER_STALLED).plus(latency),
-                restartsLate);
+                (hasSource ? SOURCE_STALLED : CONSUMER_STALLED).plus(latency));
     }
 }

@@ -4,7 +4,7 @@
  * touches no cluster, so models can run it in virtual time.
  *
  * <p>A restart makes Kafka deliver the uncommitted records again, also those that the application has dropped. So a live
- * instance is restarted early only on evidence that this hides no loss. Any other restart leaves the trial open, and a strict
+ * instance is restarted early only on evidence that this hides no loss. Any other restart leaves the trial open, and a
  * run waits for the patience of the test before it.
  *
  * <p>Most times in {@link io.tidemark.chaos.engine.waiting.Timeouts} decide only when evidence is collected. {@code RECENT} and

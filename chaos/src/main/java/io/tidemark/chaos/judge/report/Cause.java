@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  * @param repeat the calls that repeat the violation; may be empty
  * @param quicker the calls that repeat it if the earlier trials play no part; empty if {@code repeat} has none
  * @param logged the exceptions that the application has logged in the trial
- * @param mistake is equal for violations that one change of the application mends; empty unless the run is strict
+ * @param mistake is equal for violations that one change of the application mends; empty in a kill test
  */
 public record Cause(
         String when,

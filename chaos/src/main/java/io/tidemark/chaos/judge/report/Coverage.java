@@ -1,6 +1,5 @@
 package io.tidemark.chaos.judge.report;
 
-import io.tidemark.chaos.judge.report.Policy.Option;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,7 +28,7 @@ public final class Coverage {
     private boolean hasBlamed;
 
     public Coverage() {
-        this(Policy.LENIENT);
+        this(Policy.ALLOWS_NOTHING);
     }
 
     public Coverage(Policy policy) {
@@ -194,7 +193,7 @@ public final class Coverage {
                     + " The first attempt failed for this reason: "
                     + atOutput.get(0).story());
         }
-        if (policy.has(Option.NEEDS_ANSWERS) && !questions.isEmpty()) {
+        if (!questions.isEmpty()) {
             String count = Question.countOf(questions.size());
             gaps.add(
                     new Gap(

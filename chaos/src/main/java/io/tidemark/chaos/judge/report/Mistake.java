@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param violations in the order of their trials
  */
 public record Mistake(List<Violation> violations) {
-    /** Returns them in the order in which they were found. A run that is not strict has one at most. */
+    /** Returns them in the order in which they were found. A kill test has one at most. */
     public static List<Mistake> allIn(List<Violation> violations, List<TrialResult> trials) {
         List<String> order = trials.stream()
                 .filter(trial -> trial.outcome() == TrialResult.Outcome.HARMED)

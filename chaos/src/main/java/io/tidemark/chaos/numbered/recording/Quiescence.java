@@ -44,12 +44,11 @@ final class Quiescence {
     private long paceMs;
 
     /** True while a batch may end with its commit and its usual effects. An effect after a commit ends that. */
-    private boolean goesByEvents;
+    private boolean goesByEvents = true;
 
     private Growth usual = Growth.UNKNOWN;
 
-    Quiescence(Subject subject, Duration patience, boolean goesByEvents) {
-        this.goesByEvents = goesByEvents;
+    Quiescence(Subject subject, Duration patience) {
         this.subject = subject;
         this.application = subject.application();
         this.patience = patience;

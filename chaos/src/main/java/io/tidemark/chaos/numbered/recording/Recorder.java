@@ -3,7 +3,6 @@ package io.tidemark.chaos.numbered.recording;
 import io.tidemark.chaos.engine.traffic.Timing;
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.report.Policy;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.numbered.twins.Allowances;
 import io.tidemark.chaos.numbered.twins.Assessment;
 import io.tidemark.chaos.numbered.twins.Baseline;
@@ -51,7 +50,7 @@ public final class Recorder {
         this.allowances = allowances;
         this.policy = policy;
         this.patience = patience;
-        this.quiescence = new Quiescence(subject, patience, policy.has(Option.SHORT_WAITS));
+        this.quiescence = new Quiescence(subject, patience);
     }
 
     /**
@@ -111,7 +110,7 @@ public final class Recorder {
             snapshots.add(subject.lookClosely());
         }
         Baseline recorded = new Baseline(startMs, List.copyOf(snapshots), subject.writes(), quiescence.restless());
-        recorded = policy.has(Option.FURTHER_TRIALS) ? new SingleInput(this).extend(recorded, allowances) : recorded;
+        recorded = new SingleInput(this).extend(recorded, allowances);
         baseline = recorded;
         return new Checker(recorded, allowances, policy);
     }

@@ -5,7 +5,6 @@ import io.tidemark.chaos.engine.injection.StepFaults;
 import io.tidemark.chaos.engine.injection.Symptoms;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
 import java.util.List;
@@ -43,11 +42,9 @@ public final class Causes {
         return wrong;
     }
 
-    /** Adds the log and the mistake to a cause, if the run tells mistakes apart. Between the trials, a restart or a rebalance acts as a kill. */
+    /** Adds the log and the mistake to a cause. Between the trials, a restart or a rebalance acts as a kill. */
     public Cause completed(Cause cause, Violation violation, List<String> logged) {
-        if (!run.has(Option.FINDS_ALL_CAUSES)) {
-            return cause.with(List.of(), "");
-        }
+
         return cause.with(
                 logged.isEmpty() ? cause.logged() : logged,
                 cause.mistake().isEmpty() ? StepFaults.kill(true).mistake(symptomsOf(violation)) : cause.mistake());

@@ -3,8 +3,6 @@ package io.tidemark.chaos.numbered.trials;
 import io.tidemark.chaos.engine.plan.FaultSelection;
 import io.tidemark.chaos.engine.traffic.Step;
 import io.tidemark.chaos.judge.report.Cause;
-import io.tidemark.chaos.judge.report.Policy.Option;
-import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
@@ -41,16 +39,7 @@ record RedeliveryTrial(RunState run, ApplicationUnderTest application, Backlog b
                     FaultSelection.SECOND_DELIVERY, "needs an application that commits its offsets to Kafka");
             return true;
         }
-        if (!isNamed && !run.has(Option.FURTHER_TRIALS)) {
-            // Released tests may count the kills of verdict().
-            trial.fields()
-                    .forEach(field -> run.coverage.ask(new Question(
-                            "unchecked values in " + field,
-                            field
-                                    + " differs between inputs that are alike. Only verify() checks whether a second delivery changes it",
-                            "May it go unchecked?")));
-            return true;
-        }
+
         long startMs = application.time().nowMs();
         run.progress.doing(FaultSelection.SECOND_DELIVERY);
         run.beginFaults();

@@ -4,7 +4,6 @@ import io.tidemark.chaos.engine.report.ReportText;
 import io.tidemark.chaos.engine.report.ShortSteps;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.numbered.described.Observation;
 import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
@@ -21,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lets a strict run go on after a finding. It writes off the input so far, and checks that further input without a fault comes out
+ * Lets a run go on after a finding. It writes off the input so far, and checks that further input without a fault comes out
  * right. So each later finding belongs to its own trial.
  */
 public final class Resumption {
@@ -63,7 +62,7 @@ public final class Resumption {
      * @param isComplete false if output is missing
      */
     public boolean goOn(boolean isComplete) {
-        if (!run.has(Option.FINDS_ALL_CAUSES) || !run.isBroken() || !whyEnded.isEmpty()) {
+        if (!run.isBroken() || !whyEnded.isEmpty()) {
             return isComplete;
         }
         List<Violation> found = backlog.violations().stream()

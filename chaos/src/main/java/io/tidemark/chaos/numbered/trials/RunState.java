@@ -5,7 +5,6 @@ import io.tidemark.chaos.engine.report.Progress;
 import io.tidemark.chaos.engine.report.RunOutput;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Policy;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import java.time.Duration;
 
 /** The terms of a run, how far it has come, and where it reports. */
@@ -40,10 +39,6 @@ public final class RunState {
         this.coverage = new Coverage(terms.policy());
         this.progress = progress;
         this.output = output;
-    }
-
-    boolean has(Option option) {
-        return terms.policy().has(option);
     }
 
     public void beginFaults() {

@@ -4,7 +4,6 @@ import io.tidemark.chaos.engine.waiting.EarlierStalls;
 import io.tidemark.chaos.engine.waiting.RecoveryDecision;
 import io.tidemark.chaos.engine.waiting.Timeouts;
 import io.tidemark.chaos.judge.report.Damage;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
@@ -53,7 +52,7 @@ public final class Supervisor {
     }
 
     Timeouts timeouts(Duration latency) {
-        return new Timeouts(run.terms.patience(), latency, run.terms.hasSource(), run.has(Option.RESTARTS_LATE));
+        return new Timeouts(run.terms.patience(), latency, run.terms.hasSource());
     }
 
     void note(RecoveryDecision decision) {
@@ -83,10 +82,8 @@ public final class Supervisor {
                     "After " + fault.words()
                             + ", the application was running but wrote no output until the test"
                             + " restarted it. A restart also brings back records that the application has dropped. "
-                            + (run.has(Option.RESTARTS_LATE)
-                                    ? "If it only pauses for longer than "
-                                            + run.terms.patience().toMillis() + " ms, raise patience(duration)"
-                                    : "If it only pauses, use verify(), which waits longer"),
+                            + "If it only pauses for longer than "
+                            + run.terms.patience().toMillis() + " ms, raise patience(duration)",
                     "Is it certain that the application never goes on in this state, and that something restarts it?"));
         }
         hasRestartedInDoubt = false;

@@ -7,7 +7,6 @@ import io.tidemark.chaos.engine.report.FailedTrials;
 import io.tidemark.chaos.engine.report.ShortSteps;
 import io.tidemark.chaos.engine.traffic.Timing;
 import io.tidemark.chaos.engine.traffic.WorkCycle;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
 import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses the trials of numbered input: first those that have failed last time, then those of the plan, and their repetitions. */
 public final class Trials implements TrialLoop.RunSequence {
-    /** How often a strict run injects the fault that a test names. Its harm may depend on what other threads do at that moment. */
+    /** How often a run injects the fault that a test names. Its harm may depend on what other threads do at that moment. */
     private static final int MOST_ATTEMPTS = 3;
 
     private static final Set<ClientFault> AT_ONE_REQUEST = Set.of(
@@ -93,8 +92,7 @@ public final class Trials implements TrialLoop.RunSequence {
     }
 
     private boolean isNamed(Trial trial) {
-        return run.has(Option.FURTHER_TRIALS)
-                && trial.name().equals(run.terms.selection().lastTrial());
+        return trial.name().equals(run.terms.selection().lastTrial());
     }
 
     private Optional<Trial> planned() {
@@ -126,7 +124,6 @@ public final class Trials implements TrialLoop.RunSequence {
         // Repeats the fault without later records, because these reveal a loss in one place and overwrite one in
         // another.
         boolean holdsBack = !ended.holdsBack
-                && run.has(Option.FURTHER_TRIALS)
                 && backlog.any(OutputCheck::laterRecordsCoverAPart)
                 && AT_ONE_REQUEST.contains(ended.trial.fault().kind());
         return holdsBack || (attemptsLeft-- > 0 && !run.coverage.hasDoubts())

@@ -7,7 +7,6 @@ import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Exhibit;
 import io.tidemark.chaos.judge.report.Policy;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.numbered.described.Observation;
@@ -95,7 +94,7 @@ public class TwinCheck implements OutputCheck {
     /** Prints the questions that the baseline raises, so that nobody has to wait for the trials to answer them. */
     private void tellQuestions() {
         Policy policy = run.terms.policy();
-        if (policy.has(Option.NEEDS_ANSWERS) && model().isPresent()) {
+        if (model().isPresent()) {
             Coverage soFar = new Coverage(policy);
             new Accounting(model().get(), recorder.history(subject.last()), Assessment.NONE, soFar).report();
             soFar.report("", 0, 0, List.of())
@@ -108,7 +107,7 @@ public class TwinCheck implements OutputCheck {
     private void refuse(String why) {
         giveUp(why);
         String evidence = suspicions().collect(Collectors.joining(" "));
-        if (!evidence.isEmpty() && run.has(Option.NEEDS_ANSWERS)) {
+        if (!evidence.isEmpty()) {
             run.coverage.notShown(evidence);
         }
     }
@@ -134,8 +133,7 @@ public class TwinCheck implements OutputCheck {
             giveUp("no fault was tried, because the test cannot decode some values");
         } else if (!preconditions.whyNothingIsCompared(policy).isEmpty()) {
             refuse(preconditions.whyNothingIsCompared(policy));
-        } else if (policy.has(Option.NEEDS_ANSWERS)
-                && !preconditions.questions().stream().allMatch(one -> policy.allows(one.difference()))) {
+        } else if (!preconditions.questions().stream().allMatch(one -> policy.allows(one.difference()))) {
             refuse("no fault was tried, because the undisturbed input may not show the usual work of the application");
         }
         backlog.compare();
@@ -238,10 +236,7 @@ public class TwinCheck implements OutputCheck {
                 .map(Place::name)
                 .toList();
         return new EffectViolations(
-                subject.last(),
-                background,
-                run.has(Option.NEEDS_ANSWERS) && written.size() == 1 ? written.get(0) : "",
-                run.terms.policy());
+                subject.last(), background, written.size() == 1 ? written.get(0) : "", run.terms.policy());
     }
 
     private boolean isDisturbed() {

@@ -105,11 +105,7 @@ public record Accounting(Model model, History history, Assessment assessment, Co
                         .count()
                 - 1;
         coverage.ask(new Question(
-                difference,
-                first.sentence()
-                        + (others == 0 ? "" : " (and " + others + " more)")
-                        + (doubt.hasSign() ? "" : "; verify() reports this as a finding"),
-                doubt.question()));
+                difference, first.sentence() + (others == 0 ? "" : " (and " + others + " more)"), doubt.question()));
     }
 
     private void report(Rule rule) {

@@ -178,7 +178,7 @@ public final class Checker {
         if (phase.kind() == Kind.UNDISTURBED) {
             // A log of attempts is no less a log because it has a repeat without a fault.
             all.stream()
-                    .filter(one -> one.convicts(policy) || one.convicts(new Policy(false, policy.allowed())))
+                    .filter(one -> one.doubt() == null || one.doubt().isNoiseWithoutFault(policy))
                     .forEach(one -> exclusions.add(one, Exclusions.disagreement(one.sentence())));
         }
         ofLastTrial = findings(exclusions.applyTo(all));
@@ -224,7 +224,7 @@ public final class Checker {
 
     private void onControl(Snapshot start, Snapshot now) {
         for (Deviation one : findingsBetween(start, now)) {
-            if (one.isOfContent() || one.isAssumedHarmless()) {
+            if (one.isOfContent() || one.mayBeNoise()) {
                 exclusions.add(one, "");
             } else if (end.isEmpty()
                     && ofLastTrial.stream().anyMatch(first -> first.name().equals(one.name()))) {

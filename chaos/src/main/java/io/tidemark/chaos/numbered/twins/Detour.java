@@ -18,8 +18,8 @@ import java.util.stream.Stream;
  *
  * @param carriesInput true if it has the whole input, so that this can be sent again
  * @param isOnTheWay true if the input is not finished there: the application reads the topic, or usually deletes the row
- * @param excusesLoss true if {@code verdict()} takes the input for set aside
- * @param isAnswer true if {@code verdict()} takes it for another answer: a mere kill gave the application no error to report
+ * @param excusesLoss true if an error may have brought the input here, so that its missing effects may be noise
+ * @param isAnswer true if it is another answer to the input, such as "sold out": a mere kill gave the application no error to report
  */
 record Detour(
         Place place,

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param what for example {@code left 2 rows in payment instead of 1}
  * @param isUnfinished true if a usual effect is missing, or lacks its usual content, as for an input that is not done
  * @param isFinal true if further work of the application cannot mend it
- * @param doubt null if it is a finding under each policy
+ * @param doubt null if it is a finding that the test cannot allow
  */
 public record Deviation(
         Damage damage,
@@ -61,8 +61,8 @@ public record Deviation(
         return doubt == null || doubt.convicts(policy);
     }
 
-    boolean isAssumedHarmless() {
-        return doubt != null && doubt.isAssumedHarmless();
+    boolean mayBeNoise() {
+        return doubt != null && doubt.mayBeNoise();
     }
 
     /** Returns it as one that no further work can mend. */

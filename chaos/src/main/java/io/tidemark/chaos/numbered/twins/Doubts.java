@@ -33,7 +33,7 @@ record Doubts(Place place) {
                 true);
     }
 
-    /** Returns true for a place that {@code verdict()} relies on only if the application has no other effects. */
+    /** Returns true for a place that is less telling than the other effects of an application, such as a cache. */
     boolean isSecondary() {
         return ofPlace().isPresent() || place.has(Trait.NEWLY_READ);
     }
@@ -62,7 +62,7 @@ record Doubts(Place place) {
         return ofPlace()
                 .map(all -> place.has(Trait.READ_BACK) ? ofIntermediate(all, deviation) : all)
                 .orElseGet(() -> own != null
-                        ? own.assuming(true)
+                        ? own.asNoise(true)
                         : new Doubt(
                                 switch (deviation.damage()) {
                                             case LOST -> "losses ";
@@ -171,14 +171,14 @@ record Doubts(Place place) {
     }
 
     /** For a field or a sum with another value than usual. */
-    Doubt ofValue(String path, boolean hasSign, boolean isAssumedHarmless) {
+    Doubt ofValue(String path, boolean hasSign, boolean mayBeNoise) {
         return new Doubt(
                 "another value in " + place.name() + "." + path,
                 hasSign
                         ? "Is " + place.name() + "." + path + " only bookkeeping, which a fault may change?"
                         : IS_HARMLESS,
                 hasSign,
-                isAssumedHarmless);
+                mayBeNoise);
     }
 
     /** Returns true if the name of a field suggests a counter of attempts, a time or the name of an instance. */

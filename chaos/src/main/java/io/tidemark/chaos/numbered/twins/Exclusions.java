@@ -42,7 +42,7 @@ final class Exclusions {
 
     /** @param why ends so that "leave it out with" can follow */
     void add(Deviation one, String why) {
-        if (one.isOfContent() || one.isAssumedHarmless()) {
+        if (one.isOfContent() || one.mayBeNoise()) {
             doubted.add(one.name());
         } else {
             incomparable.putIfAbsent(one.name(), why);
@@ -61,9 +61,8 @@ final class Exclusions {
     List<Deviation> applyTo(List<Deviation> all) {
         return all.stream()
                 .filter(one -> !excludes(one.place()))
-                .map(one -> doubted.contains(one.name()) && (one.isOfContent() || one.isAssumedHarmless())
-                        ? asQuestion(one)
-                        : one)
+                .map(one ->
+                        doubted.contains(one.name()) && (one.isOfContent() || one.mayBeNoise()) ? asQuestion(one) : one)
                 .toList();
     }
 

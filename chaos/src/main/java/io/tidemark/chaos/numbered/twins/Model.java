@@ -128,7 +128,7 @@ public final class Model {
         return twins.hasTwin(sample);
     }
 
-    /** Returns true if {@code verdict()} assumes every difference in a place to be harmless. */
+    /** Returns true if the test can allow every difference in a place, because the application has more telling effects. */
     boolean isSecondary(Place place) {
         return hasPrimary && new Doubts(place).isSecondary();
     }
@@ -343,7 +343,7 @@ public final class Model {
         // Without other effects, such a sum is all that a verdict can rely on.
         Doubt doubt = one.doubt();
         return !hasPrimary && doubt != null && one.input() == null && !doubt.hasSign()
-                ? one.with(doubt.assuming(false))
+                ? one.with(doubt.asNoise(false))
                 : one;
     }
 

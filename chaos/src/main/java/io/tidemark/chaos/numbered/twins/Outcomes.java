@@ -3,7 +3,6 @@ package io.tidemark.chaos.numbered.twins;
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Policy;
-import io.tidemark.chaos.judge.report.Policy.Option;
 import io.tidemark.effects.Names;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -118,8 +117,8 @@ final class Outcomes {
                     ? exit.get().withoutInput()
                     : exit.get().besidePart(reached, mayBeOfAttempts(reached));
             deviations.add(exit.get().deviation(sample, doubt));
-            excuse(sample, own, doubt.assuming(exit.get().excusesLoss()));
-            if (!doubt.assuming(exit.get().excusesLoss()).convicts(policy)) {
+            excuse(sample, own, doubt.asNoise(exit.get().excusesLoss()));
+            if (!doubt.convicts(policy)) {
                 setAside.put(sample.number(), exit.get().place().name());
             }
         }
@@ -153,15 +152,13 @@ final class Outcomes {
         own.forEach(one -> deviations.add(
                 one.isUnfinished() && new Doubts(one.place()).ofPlace().isEmpty() ? one.with(doubt) : one));
         // What it lacks in a total is the same difference. A line for that total would allow every wrong sum.
-        if (policy.has(Option.NEEDS_ANSWERS) || !doubt.convicts(policy)) {
-            undone.add(sample.number());
-        }
+        undone.add(sample.number());
     }
 
     /** An input may be rejected with another content of its usual reply, if it has left nothing else or only a part. */
     private void judgeReply(Sample sample, List<Deviation> own, Set<String> expected, Set<String> reached) {
         List<Deviation> replies = own.stream()
-                .filter(one -> one.damage() == Damage.UNEXPECTED && !one.isAssumedHarmless())
+                .filter(one -> one.damage() == Damage.UNEXPECTED && !one.mayBeNoise())
                 .toList();
         String place = replies.isEmpty() ? "" : replies.get(0).place().name();
         List<Effect> effects = model.ruleOf(place)

@@ -28,8 +28,8 @@ public record Preconditions(Model model) {
         }
         return model.isEmpty()
                 ? "no effect was seen that the test can relate to the input. Give each input an id of its own, for example with"
-                        + " ${n} in inputExample(...). If it updates a row, write that with beforeEachInput(...). If it overwrites one, call"
-                        + " verify(), and give the inputs of a row one key and different values"
+                        + " ${n} in inputExample(...). If it updates a row, write that with beforeEachInput(...). If it overwrites one,"
+                        + " give the inputs of a row one key and different values"
                 : "";
     }
 

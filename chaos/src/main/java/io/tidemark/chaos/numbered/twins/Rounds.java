@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 
 /**
  * The numbers of the input. Twins leave the same remainder for all divisors up to 10 and for 1,000, so a test that computes a key
- * or an amount from a remainder gives them the same one. A number has six digits or more, so that it is no count or id by chance.
+ * or an amount from a remainder gives them the same one. The first 17,000 numbers all have {@link #DIGITS} digits,
+ * so that none is a count or an id by chance.
  *
  * @param offset where a round begins within its distance to the next one
- * @param least no number is below this
  */
-public record Rounds(long offset, long least) {
+public record Rounds(long offset) {
     /** Pairs and other small groups of numbers fit into a round whole. */
     public static final int SIZE = 12;
 
@@ -23,19 +23,14 @@ public record Rounds(long offset, long least) {
     private static final Pattern NUMBER = Pattern.compile("(?<![0-9])0*+([0-9]{6,18})(?![0-9])");
     private static final Pattern FILLED_UP =
             Pattern.compile("(?<![0-9])1(?:0*+(?=[0-9]{8})|0{4,}+)([0-9]{6,8})(?![0-9])");
-    private static final long LEAST_OF_EQUAL_LENGTH = 10_017_000;
+    private static final long LEAST = 10_017_000;
 
     private static final long DISTANCE = 63_000;
     private static final int OFFSETS = 80;
     private static final long FAR = 1_000_000_000;
 
     public static Rounds ofSeed(long seed) {
-        return new Rounds(SIZE * (long) Math.floorMod(seed, OFFSETS), 0);
-    }
-
-    /** Returns rounds whose first 17,000 numbers all have {@link #DIGITS} digits. */
-    public Rounds ofEqualLength() {
-        return new Rounds(offset, LEAST_OF_EQUAL_LENGTH);
+        return new Rounds(SIZE * (long) Math.floorMod(seed, OFFSETS));
     }
 
     /** Returns the numbers in a text that may be those of inputs, also where zeros, or a 1 and zeros, fill them up to the length of an id. */
@@ -57,7 +52,7 @@ public record Rounds(long offset, long least) {
 
     /** Returns the first number of a round that is not below this one. */
     public long from(long number) {
-        long round = Math.max(2, Math.max(least, number) / DISTANCE);
+        long round = Math.max(LEAST, number) / DISTANCE;
         long first = round * DISTANCE + offset;
         return number < first + SIZE ? Math.max(first, number) : first + DISTANCE;
     }

@@ -74,7 +74,7 @@ record Rule(
         return perInput == null && totals.isEmpty();
     }
 
-    /** Returns true if {@code verdict()} relies on it in any case. */
+    /** Returns true if it shows the work of the application, whatever other effects that has. */
     boolean isPrimary() {
         return !new Doubts(place).isSecondary() && (perInput != null || !totals.hasOnlyDoubtedSums());
     }

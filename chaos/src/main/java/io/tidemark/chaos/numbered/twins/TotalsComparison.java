@@ -59,7 +59,7 @@ record TotalsComparison(Totals totals, Place before, Place now, Span span, boole
         Optional<Doubt> surplus =
                 Optional.ofNullable(found.get("")).map(Deviation::doubt).filter(Doubt::hasSign);
         return found.values().stream()
-                .map(one -> surplus.map(doubt -> one.with(doubt.assuming(one.isAssumedHarmless())))
+                .map(one -> surplus.map(doubt -> one.with(doubt.asNoise(one.mayBeNoise())))
                         .orElse(one))
                 .toList();
     }

@@ -38,18 +38,12 @@ class TrialPlanTest {
     private OptionalInt kills = OptionalInt.empty();
     private String firstTrial = "";
     private String onlyTrial = "";
-    private boolean isStrict;
 
     @Test
-    void strictRunHasAZombieBeforeEachRequestThatItCannotRead() {
+    void hasAZombieBeforeEachRequestThatItCannotRead() {
         Step find = new Step(0, Role.SERVICE, "find", "db", false);
         opaque.addAll(List.of(find, INSERT));
 
-        assertThat(trials(FETCH, find, INSERT, COMMIT))
-                .extracting(Trial::name)
-                .contains("a zombie before find")
-                .doesNotContain("a zombie before insert");
-        isStrict = true;
         assertThat(trials(FETCH, find, INSERT, COMMIT))
                 .extracting(Trial::name)
                 .contains("a zombie before find", "a zombie before insert");
@@ -168,7 +162,7 @@ class TrialPlanTest {
         WorkCycle cycle = new WorkCycle(
                 List.of(steps), opaque, Set.of(), Membership.CLASSIC, Set.of(WorkCycle.Trait.COMMITS_PROMPTLY));
         return new TrialPlan(
-                () -> List.of(new ApplicationProfile(cycle, List.of(0, 1), false, Set.of("bills"), isStrict)),
+                () -> List.of(new ApplicationProfile(cycle, List.of(0, 1), false, Set.of("bills"))),
                 new FaultSelection(kinds, kills, firstTrial.isEmpty() ? onlyTrial : firstTrial, onlyTrial));
     }
 

@@ -13,14 +13,13 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class QuestionTest {
     @Test
     void aDifferenceIsAllowedAsTheMessageOrAsThePageHasIt() {
         String difference = "repeats at chat where path is /hooks/Of7Question7Test";
-        Policy asOnThePage = new Policy(true, Set.of("repeats at chat where path is /hooks/hidden"));
+        Policy asOnThePage = new Policy(Set.of("repeats at chat where path is /hooks/hidden"));
         assertThat(asOnThePage.allows(difference)).isFalse();
 
         KnownSecrets.noteIfRandom("Of7Question7Test");
@@ -28,7 +27,7 @@ class QuestionTest {
         assertThat(asOnThePage.allows(difference)).isTrue();
         assertThat(asOnThePage.allows("repeats at chat where path is /hooks/other"))
                 .isFalse();
-        assertThat(new Policy(true, Set.of(difference)).allows(difference)).isTrue();
+        assertThat(new Policy(Set.of(difference)).allows(difference)).isTrue();
     }
 
     private static Report reportOf(Policy policy, String difference) {
@@ -37,14 +36,13 @@ class QuestionTest {
         return coverage.report("", 1, 1, List.of());
     }
 
-    @ParameterizedTest
-    @CsvSource({"true, SHOWN_NOTHING", "false, HOLDS"})
-    void openQuestionFailsOnlyAStrictRunAndIsNeverGreen(boolean isStrict, Conclusion conclusion) {
-        Report report = reportOf(new Policy(isStrict, Set.of("another one")), "repeats in mail");
+    @Test
+    void openQuestionIsNeverGreen() {
+        Report report = reportOf(new Policy(Set.of("another one")), "repeats in mail");
 
-        assertThat(report.conclusion()).isEqualTo(conclusion);
+        assertThat(report.conclusion()).isEqualTo(Conclusion.SHOWN_NOTHING);
         assertThat(ReportSummary.console("ShopTest", report))
-                .startsWith("Tidemark: " + conclusion + " with 1 open question");
+                .startsWith("Tidemark: SHOWN_NOTHING with 1 open question");
         assertThat(ReportPage.of("ShopTest", report)).doesNotContain("class=\"conclusion passes\"");
     }
 
@@ -55,13 +53,13 @@ class QuestionTest {
                 "no effect of update users set token = lower(?)"
             })
     void printedDifferenceHasNoSecretAndAnswersItsQuestion(String difference) {
-        Report shown = Redaction.of(reportOf(Policy.LENIENT, difference), Secrets.UNKNOWN);
+        Report shown = Redaction.of(reportOf(Policy.ALLOWS_NOTHING, difference), Secrets.UNKNOWN);
         Question printed = shown.questions().get(0);
 
-        assertThat(Redaction.inMessage(ReportText.summary(reportOf(Policy.LENIENT, difference))))
+        assertThat(Redaction.inMessage(ReportText.summary(reportOf(Policy.ALLOWS_NOTHING, difference))))
                 .contains(printed.line())
                 .doesNotContain("hunter2");
-        assertThat(reportOf(new Policy(true, Set.of(printed.difference())), difference)
+        assertThat(reportOf(new Policy(Set.of(printed.difference())), difference)
                         .conclusion())
                 .isEqualTo(Conclusion.HOLDS);
     }

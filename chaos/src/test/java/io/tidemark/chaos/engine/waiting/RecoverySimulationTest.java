@@ -103,10 +103,7 @@ class RecoverySimulationTest {
             // The machine may have been idle while the latency was measured.
             Duration latency = Duration.ofMillis(random.nextBoolean() ? Math.min(recordMs, 800) * BATCH : 0);
             Recovery recovery = new Recovery(
-                    new Timeouts(Duration.ofMillis(PATIENCE_MS), latency, false, true),
-                    "an error",
-                    new EarlierStalls(),
-                    0);
+                    new Timeouts(Duration.ofMillis(PATIENCE_MS), latency, false), "an error", new EarlierStalls(), 0);
             while (!missing.isEmpty()) {
                 assertThat(nowMs).as("the time of the wait").isLessThan(20 * PATIENCE_MS);
                 nowMs += random.nextLong(5, 900);

@@ -20,15 +20,7 @@ class RecoveryTest {
     private static final Duration LOOK = Duration.ofMillis(10);
 
     private final EarlierStalls earlierStalls = new EarlierStalls();
-    private Timeouts timeouts = new Timeouts(Duration.ofSeconds(60), Duration.ZERO, false, true);
-
-    @Test
-    void lenientRunRestartsAtTheStallAndKeepsTheDoubt() {
-        timeouts = new Timeouts(timeouts.patience(), Duration.ZERO, false, false);
-
-        assertThat(decisions("an error", StallDiagnosis.of(DISTURBED)))
-                .containsExactly("6 s RESTART_IN_DOUBT", "66 s GIVE_UP");
-    }
+    private Timeouts timeouts = new Timeouts(Duration.ofSeconds(60), Duration.ZERO, false);
 
     @Test
     void liveInstanceGetsMoreInputAndAllThePatienceBeforeARestart() {

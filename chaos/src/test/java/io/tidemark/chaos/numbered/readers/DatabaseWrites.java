@@ -182,15 +182,15 @@ abstract class DatabaseWrites {
     @Test
     void freeNumbersFollowThoseInOldRowsAndInQueriedTables() throws SQLException {
         Rounds rounds = Rounds.ofSeed(0);
-        prepare("insert into payment select n + 189000 from " + numbers(3_000), "create table seen(id varchar(20))");
-        prepare("insert into seen values ('order-315011')", "insert into untouched values (630000)");
+        prepare("insert into payment select n + 10080000 from " + numbers(3_000), "create table seen(id varchar(20))");
+        prepare("insert into seen values ('order-10206011')", "insert into untouched values (10521000)");
         send("insert into payment values (1)");
         assertThat(instance.place("payment").effects()).isEmpty();
-        assertThat(instance.places.firstFreeNumber(rounds)).isEqualTo(252_000);
+        assertThat(instance.places.firstFreeNumber(rounds)).isEqualTo(10_143_000);
 
         send("select 1 from seen where id = 'order-1'");
 
-        assertThat(instance.places.firstFreeNumber(rounds)).isEqualTo(378_000);
+        assertThat(instance.places.firstFreeNumber(rounds)).isEqualTo(10_269_000);
         assertThat(instance.places.readFresh()).containsOnlyKeys("payment");
     }
 
@@ -199,7 +199,7 @@ abstract class DatabaseWrites {
         prepare("insert into payment select n from " + numbers(3_000));
         assertThat(instance.places.firstFreeNumber(Rounds.ofSeed(0))).isZero();
 
-        send("insert into payment values (126000)");
+        send("insert into payment values (10017000)");
 
         assertThat(instance.place("payment").effects()).hasSize(1);
         assertThat(instance.place("payment").old().count()).isEqualTo(3_000);

@@ -110,7 +110,7 @@ class PlantedFieldsTest {
         List<Deviation> found = new Checker(
                         new Baseline(0, snapshots.subList(0, 4), List.of(), Set.of()),
                         new Allowances(Set.of(), Set.of(), false),
-                        Policy.LENIENT)
+                        Policy.ALLOWS_NOTHING)
                 .deviationsBetween(snapshots.get(3), snapshots.get(4));
         assertThat(found).as(name).hasSize(1);
         return found.get(0);

@@ -93,8 +93,9 @@ class RedisWritesIT {
 
     @Test
     void oldKeysAreDigestsAndThoseOfOtherPatternsAreNotRead() {
-        direct.eval("for i = 1, 100000 do redis.call('set', 'cache:' .. i, i) end"
-                + " for i = 1, 30000 do redis.call('set', 'balance:' .. i, 2) end redis.call('set', 'seen:315000', 1)");
+        direct.eval(
+                "for i = 1, 100000 do redis.call('set', 'cache:' .. i, i) end"
+                        + " for i = 1, 30000 do redis.call('set', 'balance:' .. i, 2) end redis.call('set', 'seen:10206000', 1)");
         application.incr("balance:1");
         instance.places.readFresh();
         application.incr("balance:2");
@@ -106,7 +107,7 @@ class RedisWritesIT {
         assertThat(balances.old().sums().get("value")).isEqualByComparingTo("59999");
         assertThat(balances.traits()).containsExactly(Place.Trait.NEWLY_READ);
         assertThat(instance.places.readFresh()).containsOnlyKeys("balance:#");
-        assertThat(instance.places.firstFreeNumber(Rounds.ofSeed(0))).isEqualTo(378_000);
+        assertThat(instance.places.firstFreeNumber(Rounds.ofSeed(0))).isEqualTo(10_269_000);
     }
 
     @Test

@@ -34,7 +34,8 @@ class CheckerTest extends Scripted {
         assertThat(trial(-1, -1)).isEmpty();
         assertThat(trial(3, 4))
                 .containsExactly(
-                        "record 504015 left 2 rows in payment instead of 1", "record 504016 left no row in payment");
+                        "record 10395015 left 2 rows in payment instead of 1",
+                        "record 10395016 left no row in payment");
     }
 
     @Test
@@ -43,7 +44,7 @@ class CheckerTest extends Scripted {
         input = n -> "{\"id\": \"" + id.apply(n) + "\"}";
         learn(n -> put("bills topic", "" + sequence++, "\"billed " + id.apply(n) + "\""));
 
-        assertThat(trial(-1, 0)).containsExactly("record 441012 left no record in bills topic");
+        assertThat(trial(-1, 0)).containsExactly("record 10332012 left no record in bills topic");
     }
 
     @Test
@@ -55,7 +56,7 @@ class CheckerTest extends Scripted {
         });
 
         assertThat(trial(0, 3)).isEmpty();
-        assertThat(trial(-1, 2)).containsExactly("record 504014 left no row in large");
+        assertThat(trial(-1, 2)).containsExactly("record 10395014 left no row in large");
     }
 
     @Test
@@ -117,7 +118,7 @@ class CheckerTest extends Scripted {
         learn(n -> put("latest", "c" + n % 5, "" + n));
 
         assertThat(trial(11, 0)).isEmpty();
-        assertThat(trial(-1, 11)).containsExactly("record 504023 left no row in latest");
+        assertThat(trial(-1, 11)).containsExactly("record 10395023 left no row in latest");
     }
 
     @Test
@@ -173,14 +174,14 @@ class CheckerTest extends Scripted {
                 "users",
                 "" + n,
                 "{\"id\": " + n + ", \"note\": \"" + samples.size() / 61 + "\", \"password\": \""
-                        + (n == 441_012 ? "hunter2" : "x") + "\"}"));
+                        + (n == 10_332_012 ? "hunter2" : "x") + "\"}"));
 
-        assertThat(trial(-1, -1)).containsExactly("record 441012 left 1 row in users, but v.password differs");
+        assertThat(trial(-1, -1)).containsExactly("record 10332012 left 1 row in users, but v.password differs");
     }
 
     @Test
     void inputThatIsUnlikeItsTwinsIsNotCompared() {
-        input = n -> "{\"id\": " + n + ", \"type\": \"" + (n == 441_013 ? "refund" : "order") + "\"}";
+        input = n -> "{\"id\": " + n + ", \"type\": \"" + (n == 10_332_013 ? "refund" : "order") + "\"}";
         learn(n -> put("payment", "" + n, "" + n));
 
         assertThat(trial(-1, 1)).isEmpty();
@@ -233,7 +234,7 @@ class CheckerTest extends Scripted {
     void nextRunBeginsBehindTheNumbersOfTheLast() {
         learn(n -> put("payment", "" + n, "\"o-" + n + "\""));
 
-        assertThat(rounds.after(right.places().values())).isEqualTo(441_012);
+        assertThat(rounds.after(right.places().values())).isEqualTo(10_332_012);
     }
 
     @Test

@@ -134,7 +134,6 @@ class ExactValuesTest extends Scripted {
 
     @Test
     void generatedCodeIsTheSameInBothPlaces() {
-        strictly();
         learn(n -> storeAndMail(n, "code", any -> "CODE"));
         assertThat(trial(0, -1)).isEmpty();
 
@@ -144,13 +143,12 @@ class ExactValuesTest extends Scripted {
                 .singleElement()
                 .asString()
                 .contains("has another value in mail POST /mails.v.text than in voucher.v.code");
-        strictly("repeats at mail POST /mails with another v.text");
+        allowing("repeats at mail POST /mails with another v.text");
         assertThat(findings()).isEmpty();
     }
 
     @Test
     void idOfATraceMayDifferBetweenPlaces() {
-        strictly();
         learn(n -> storeAndMail(n, "trace_id", any -> "CODE"));
 
         trial(n -> storeAndMail(n, "trace_id", any -> "0e0e0e0e-1111-2222-3333-444444444444"));
@@ -163,7 +161,6 @@ class ExactValuesTest extends Scripted {
         String repeats = "further or other records in the intermediate topic seats topic";
         String losses = "losses in the intermediate topic seats topic";
         traits.put("seats topic", Set.of(Place.Trait.READ_BACK));
-        strictly();
         learn(n -> {
             put("booking", "" + n, "" + n);
             append("seats topic", "" + n);
@@ -172,9 +169,9 @@ class ExactValuesTest extends Scripted {
         trial(n -> put("booking", "" + n, "" + n));
 
         assertThat(differences()).containsExactly(repeats, losses);
-        strictly(repeats);
+        allowing(repeats);
         assertThat(differences()).containsExactly(losses);
-        strictly("differences in the intermediate topic seats topic");
+        allowing("differences in the intermediate topic seats topic");
         assertThat(differences()).isEmpty();
     }
 
@@ -182,13 +179,12 @@ class ExactValuesTest extends Scripted {
     void lineForARepeatWithTheSameHeaderDoesNotCoverANewOne() {
         String hooks = "api POST /hooks";
         traits.put(hooks, Set.of(Place.Trait.ANSWERED_WITH_200));
-        strictly();
         learn(n -> post(hooks, n, "id-" + n));
         trial(0, -1);
         String line = "repeats at api POST /hooks with the same header webhook-id";
         assertThat(differences()).containsExactly(line);
 
-        strictly(line);
+        allowing(line);
         assertThat(differences()).isEmpty();
         application = n -> post(hooks, n, "id-" + random.nextLong());
         trial(0, -1);
@@ -205,7 +201,6 @@ class ExactValuesTest extends Scripted {
     @Test
     void repeatedPatchIsAQuestionAlsoWithoutContentInItsAnswer() {
         traits.put("api POST /orders", Set.of(Place.Trait.PATCHED));
-        strictly();
         learn(n -> append("api POST /orders", "" + n));
 
         assertThat(trial(0, -1)).isEmpty();

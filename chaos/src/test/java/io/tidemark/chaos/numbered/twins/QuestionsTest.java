@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.judge.report.Gap;
-import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.report.Question;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -26,28 +25,22 @@ class QuestionsTest extends Scripted {
     private final LongConsumer pay = n -> put("payment", "" + n, "{\"order\": " + n + "}");
 
     /** The difference fails {@code verify()} as a question, until the test allows it. */
-    private void assertIsQuestion(String difference, boolean passesVerdict) {
-        policy = Policy.LENIENT;
-        assertThat(findings().isEmpty()).as("%s", findings()).isEqualTo(passesVerdict);
-        assertThat(differences()).containsExactly(difference);
-        strictly();
+    private void assertIsQuestion(String difference) {
+        allowing();
         assertThat(findings()).isEmpty();
         assertThat(differences()).containsExactly(difference);
         assertIsAllowedBy(difference);
     }
 
-    /** The difference is a finding of {@code verify()}, and a question of {@code verdict()}. */
-    private void assertIsStrictFinding(String difference, String finding) {
-        policy = Policy.LENIENT;
-        assertThat(findings()).isEmpty();
-        assertThat(differences()).containsExactly(difference);
-        strictly();
+    /** The difference is a finding of {@code verify()}, which the test can allow. */
+    private void assertIsFinding(String difference, String finding) {
+        allowing();
         assertThat(findings()).first().asString().contains(finding);
         assertIsAllowedBy(difference);
     }
 
     private void assertIsAllowedBy(String difference) {
-        strictly(difference);
+        allowing(difference);
         assertThat(findings()).isEmpty();
         assertThat(questions()).isEmpty();
     }
@@ -61,7 +54,6 @@ class QuestionsTest extends Scripted {
     @ValueSource(ints = {0, 5, 20, 30})
     void tableOfAnotherTestIsListedAndRaisesNoQuestion(int busyInputs) {
         traits.put("stock", Set.of(Place.Trait.UNNAMED, Place.Trait.NEWLY_READ));
-        strictly();
         learn(pay.andThen(n -> {
             if (samples.size() <= busyInputs || model != null) {
                 append("stock", "{\"item\": \"" + UUID.randomUUID() + "\"}");
@@ -78,7 +70,6 @@ class QuestionsTest extends Scripted {
     @ValueSource(booleans = {true, false})
     void tableOfAHiddenTriggerIsCompared(boolean namesItsInput) {
         traits.put("charge", Set.of(Place.Trait.UNNAMED, Place.Trait.NEWLY_READ));
-        strictly();
         learn(pay.andThen(n -> append("charge", "{\"order\": " + (namesItsInput ? n : 0) + "}")));
         trial(0, -1);
 
@@ -92,7 +83,7 @@ class QuestionsTest extends Scripted {
     void nameOfALogAsksButALossThereIsAFinding() {
         learn(n -> append("payment_log", "" + n));
         trial(0, -1);
-        assertIsQuestion("further entries in payment_log", true);
+        assertIsQuestion("further entries in payment_log");
         assertThat(trial(-1, 0)).hasSize(1);
     }
 
@@ -104,7 +95,7 @@ class QuestionsTest extends Scripted {
                 "{\"order\": " + n + ", \"idempotency_key\": \"" + keys.computeIfAbsent(n, first -> UUID.randomUUID())
                         + "\"}"));
         trial(0, -1);
-        assertIsQuestion("repeats at bank POST /charges with the same v.idempotency_key", false);
+        assertIsQuestion("repeats at bank POST /charges with the same v.idempotency_key");
         trial(n -> {
             append(CHARGES, "{\"order\": " + n + ", \"idempotency_key\": \"" + UUID.randomUUID() + "\"}");
             append(CHARGES, "{\"order\": " + n + ", \"idempotency_key\": \"" + UUID.randomUUID() + "\"}");
@@ -118,7 +109,7 @@ class QuestionsTest extends Scripted {
         LongConsumer query = n -> append("api POST /graphql", "{\"op\": \"price\", \"id\": " + n + "}");
         learn(query.andThen(n -> append("api POST /graphql", "{\"op\": \"charge\", \"id\": " + n + "}")));
         trial(query.andThen(application));
-        assertIsQuestion("repeats at api POST /graphql where v.op is price", false);
+        assertIsQuestion("repeats at api POST /graphql where v.op is price");
         trial(0, -1);
         assertThat(differences()).containsExactly("repeats at api POST /graphql where v.op is charge");
     }
@@ -128,7 +119,7 @@ class QuestionsTest extends Scripted {
         traits.put("api POST /token", Set.of(Place.Trait.ANSWERED_WITH_200));
         learn(pay.andThen(n -> append("api POST /token", "1")));
         trial(0, -1);
-        assertIsQuestion("repeats at api POST /token that name no input", false);
+        assertIsQuestion("repeats at api POST /token that name no input");
     }
 
     @Test
@@ -143,7 +134,7 @@ class QuestionsTest extends Scripted {
     void lastErrorOfAnOutboxIsAQuestion() {
         learn(n -> put("outbox", "" + n, "{\"order\": " + n + ", \"error\": null}"));
         trial(n -> put("outbox", "" + n, "{\"order\": " + n + ", \"error\": \"timeout\"}"));
-        assertIsQuestion("another value in outbox.v.error", false);
+        assertIsQuestion("another value in outbox.v.error");
     }
 
     @Test
@@ -154,7 +145,7 @@ class QuestionsTest extends Scripted {
                 "{\"order\": " + n + ", \"invoice\": \"" + UUID.randomUUID() + "\", \"sent\": \""
                         + Instant.ofEpochMilli(nowMs++) + "\"}"));
         trial(0, -1);
-        assertIsStrictFinding("repeats in invoices topic with another v.invoice", "in a later one v.invoice is");
+        assertIsFinding("repeats in invoices topic with another v.invoice", "in a later one v.invoice is");
     }
 
     @Test
@@ -168,7 +159,7 @@ class QuestionsTest extends Scripted {
                     "{\"until\": \"" + until[0] + "\", \"touched\": \"" + Instant.ofEpochMilli(nowMs) + "\"}");
         }));
         trial(0, -1);
-        assertIsStrictFinding("another value in subscription.v.until", "rose by 390 days instead of 360 days");
+        assertIsFinding("another value in subscription.v.until", "rose by 390 days instead of 360 days");
     }
 
     @ParameterizedTest
@@ -186,7 +177,7 @@ class QuestionsTest extends Scripted {
         writes.add(new Write("update account", "db", Set.of("account"), Set.of("v"), "", Set.of()));
         learn(pay.andThen(n -> add("account", "shop", 30)));
         trial(0, -1);
-        assertIsQuestion("another value in account.v", false);
+        assertIsQuestion("another value in account.v");
     }
 
     @ParameterizedTest
@@ -197,9 +188,9 @@ class QuestionsTest extends Scripted {
         deliverTwice(History.Kind.SECOND_DELIVERY);
         if (isAfterCommitToo) {
             deliverTwice(History.Kind.COMMIT);
-            assertIsQuestion("another value in ledger.v.after", true);
+            assertIsQuestion("another value in ledger.v.after");
         } else {
-            assertIsStrictFinding(
+            assertIsFinding(
                     "another value in ledger.v.after", "once more when it was delivered again, from [1830] to [1860]");
         }
     }
@@ -217,7 +208,6 @@ class QuestionsTest extends Scripted {
     void deadLetterIsKnownByItsRecordAndNotByItsName() {
         mayHaveErrors = false;
         learn(pay);
-        strictly();
         trial(n -> append("parked topic", input.apply(n)));
         assertThat(findings()).isEmpty();
         assertThat(questions()).isEmpty();
@@ -228,21 +218,21 @@ class QuestionsTest extends Scripted {
     void recordThatOnlyNamesItsInputIsARejection() {
         learn(pay);
         trial(n -> append("orders-dlq topic", "" + n));
-        assertIsQuestion("an input that is rejected in orders-dlq topic", true);
+        assertIsQuestion("an input that is rejected in orders-dlq topic");
     }
 
     @Test
     void paidAndCancelledIsAFinding() {
         learn(pay);
         trial(pay.andThen(n -> append("cancelled topic", input.apply(n))));
-        assertIsStrictFinding("an input that is done and also in cancelled topic", "left 1 record in cancelled topic");
+        assertIsFinding("an input that is done and also in cancelled topic", "left 1 record in cancelled topic");
     }
 
     @Test
     void waiverOfADoneDeadLetterDoesNotCoverAHalfDoneOne() {
         learn(pay.andThen(n -> put("seen", "" + n, "" + n)));
         trial(application.andThen(n -> append("errors topic", input.apply(n))));
-        assertIsQuestion("an input that is done and also in errors topic", true);
+        assertIsQuestion("an input that is done and also in errors topic");
         trial(n -> {
             put("seen", "" + n, "" + n);
             append("errors topic", input.apply(n));
@@ -267,7 +257,7 @@ class QuestionsTest extends Scripted {
         LongConsumer fail = n -> append("replies topic", "{\"order\": " + n + ", \"state\": \"FAILED\"}");
         learn(pay.andThen(n -> append("replies topic", "{\"order\": " + n + ", \"state\": \"BOOKED\"}")));
         trial(fail);
-        assertIsQuestion("an input that is rejected in replies topic with v.state FAILED", false);
+        assertIsQuestion("an input that is rejected in replies topic with v.state FAILED");
         trial(pay.andThen(fail));
         assertThat(findings()).singleElement().asString().contains("v.state is [FAILED] instead of [BOOKED]");
     }
@@ -277,7 +267,7 @@ class QuestionsTest extends Scripted {
         LongConsumer log = n -> append("attempts", "" + n);
         learn(log.andThen(pay));
         trial(log.andThen(n -> append("parked topic", input.apply(n))));
-        assertIsQuestion("an input in parked topic that has effects only in attempts", true);
+        assertIsQuestion("an input in parked topic that has effects only in attempts");
     }
 
     @Test
@@ -288,8 +278,7 @@ class QuestionsTest extends Scripted {
         learn(ask.andThen(pay).andThen(n -> append("replies topic", "{\"order\": " + n + ", \"state\": \"BOOKED\"}")));
         trial(ask.andThen(fail));
         assertIsQuestion(
-                "an input that is rejected in replies topic with v.state FAILED and has effects only in api POST /prices",
-                false);
+                "an input that is rejected in replies topic with v.state FAILED and has effects only in api POST /prices");
         trial(ask.andThen(pay).andThen(fail));
         assertThat(findings()).singleElement().asString().contains("v.state is [FAILED] instead of [BOOKED]");
     }
@@ -318,8 +307,7 @@ class QuestionsTest extends Scripted {
         trial(-1, -1);
         assertThat(differences()).isEmpty();
         trial(10, -1);
-        assertIsStrictFinding(
-                "another value in ledger.v.after", "not an earlier one minus the value.amount of its input");
+        assertIsFinding("another value in ledger.v.after", "not an earlier one minus the value.amount of its input");
     }
 
     @ParameterizedTest
@@ -359,14 +347,13 @@ class QuestionsTest extends Scripted {
         sequence++;
         taken[0] += seats;
         trial(-1, -1);
-        assertIsStrictFinding("another value in booking.v.taken", "not an earlier one plus the value.seats");
+        assertIsFinding("another value in booking.v.taken", "not an earlier one plus the value.seats");
     }
 
     @Test
     void secondOutcomeStaysAFindingWhenTheFirstIsOverwritten() {
         input = n -> "{\"id\": \"o-" + n + "\"}";
         learn(n -> put("latest", "c" + n % 5, "{\"order\": " + n + "}"));
-        strictly();
         trial(-1, -1);
         LongConsumer usual = application;
         application = usual.andThen(n -> {
@@ -385,7 +372,7 @@ class QuestionsTest extends Scripted {
         LongConsumer log = n -> append("attempts", "" + n);
         learn(log.andThen(n -> add("account", "shop", 30)));
         trial(log.andThen(n -> append("parked topic", input.apply(n))));
-        assertIsQuestion("an input in parked topic that has effects only in attempts", true);
+        assertIsQuestion("an input in parked topic that has effects only in attempts");
     }
 
     @Test
@@ -395,7 +382,7 @@ class QuestionsTest extends Scripted {
         long[] balances = {0, -30};
         learn(n -> put("ledger", "" + n, "{\"order\": " + n + ", \"after\": " + (balances[(int) (n % 2)] += 30) + "}"));
         trial(8, -1);
-        assertThat(differences()).containsExactly("another value in ledger.v.after");
+        assertIsFinding("another value in ledger.v.after", "not an earlier one plus");
     }
 
     @Test
@@ -403,7 +390,6 @@ class QuestionsTest extends Scripted {
         LongConsumer mark = n -> put("seen", "" + n, "" + n);
         learn(mark.andThen(pay).andThen(n -> add("account", "shop", 30)));
         trial(mark.andThen(n -> append("parked topic", input.apply(n))));
-        strictly();
         assertThat(findings()).isNotEmpty().noneMatch(finding -> finding.contains("account"));
     }
 
@@ -412,13 +398,8 @@ class QuestionsTest extends Scripted {
         traits.put("events topic", Set.of(Place.Trait.READ_BACK));
         learn(pay.andThen(n -> append("events topic", "" + n)));
         trial(0, -1);
-        String all = "differences in the intermediate topic events topic";
-        assertThat(findings()).isEmpty();
-        assertThat(differences()).containsExactly(all);
-        strictly();
-        assertThat(findings()).isEmpty();
-        assertThat(differences()).containsExactly("further or other records in the intermediate topic events topic");
-        assertIsAllowedBy(all);
+        assertIsQuestion("further or other records in the intermediate topic events topic");
+        assertIsAllowedBy("differences in the intermediate topic events topic");
     }
 
     @Test
@@ -426,7 +407,7 @@ class QuestionsTest extends Scripted {
         traits.put("price", Set.of(Place.Trait.EXPIRING));
         learn(pay.andThen(n -> put("price", "" + n, "" + n)));
         trial(pay);
-        assertIsQuestion("differences in the cache price", true);
+        assertIsQuestion("differences in the cache price");
     }
 
     @Test
@@ -434,14 +415,14 @@ class QuestionsTest extends Scripted {
         traits.put("history", Set.of(Place.Trait.NEWLY_READ));
         learn(pay.andThen(n -> put("history", "" + n, "" + n)));
         trial(pay);
-        assertIsStrictFinding("losses in history", "left no row in history");
+        assertIsFinding("losses in history", "left no row in history");
     }
 
     @Test
     void writeThatLeavesNothingIsOpenAndARowThatStaysIsAFinding() {
         writes("insert into outbox", "outbox");
         learn(pay);
-        assertIsQuestion("writes to outbox that leave nothing to compare", true);
+        assertIsQuestion("writes to outbox that leave nothing to compare");
         trial(pay.andThen(n -> put("outbox", "" + n, "" + n)));
         assertThat(findings()).singleElement().asString().contains("where none stays without a fault");
     }
@@ -477,14 +458,14 @@ class QuestionsTest extends Scripted {
         writes("insert into payment", "payment");
         writes("update payment set state = ?", "payment", Write.Fact.NEVER_CHANGED_A_ROW);
         learn(pay);
-        assertIsQuestion("no effect of update payment set state = ?", true);
+        assertIsQuestion("no effect of update payment set state = ?");
     }
 
     @Test
     void storeThatNothingReadsIsOpen() {
         writes.add(new Write("request to mongo", "mongo", Set.of(), Set.of(), "its protocol is unknown", Set.of()));
         learn(pay);
-        assertIsQuestion("writes to mongo that the test cannot read", true);
+        assertIsQuestion("writes to mongo that the test cannot read");
     }
 
     @Test
@@ -500,14 +481,14 @@ class QuestionsTest extends Scripted {
     void inputThatIsAllRefusedIsNotLearnedAsNormal() {
         learn(n -> put("payment", "" + n, "{\"order\": " + n + ", \"state\": \"REJECTED\"}"));
         assertThat(new Preconditions(model).questions()).hasSize(1);
-        assertIsQuestion("each input in payment with v.state REJECTED", true);
+        assertIsQuestion("each input in payment with v.state REJECTED");
     }
 
     @Test
     void onlyDeadLettersCompareNothing() {
         learn(n -> append("orders-dlq-topic", input.apply(n)));
         assertThat(new Preconditions(model).whyNothingIsCompared(policy)).contains("each input to a dead letter topic");
-        strictly("each input in orders-dlq-topic");
+        allowing("each input in orders-dlq-topic");
         assertThat(new Preconditions(model).whyNothingIsCompared(policy)).isEmpty();
     }
 
@@ -518,7 +499,7 @@ class QuestionsTest extends Scripted {
                 "" + n,
                 "{\"order\": " + n + ", \"state\": \"" + (samples.size() > 30 ? "OPEN" : "PAID") + "\"}"));
         assertThat(new Preconditions(model).questions()).hasSize(1);
-        assertIsQuestion("a change of payment.v.state without a fault", true);
+        assertIsQuestion("a change of payment.v.state without a fault");
     }
 
     @Test

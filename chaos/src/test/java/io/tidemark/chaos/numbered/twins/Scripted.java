@@ -40,7 +40,7 @@ abstract class Scripted {
     int sequence;
     long offset;
 
-    Policy policy = Policy.LENIENT;
+    Policy policy = Policy.ALLOWS_NOTHING;
     boolean mayHaveErrors = true;
     long nowMs = System.currentTimeMillis();
     final Map<String, Set<Place.Trait>> traits = new HashMap<>();
@@ -111,8 +111,8 @@ abstract class Scripted {
         return snapshot();
     }
 
-    void strictly(String... allowed) {
-        policy = new Policy(true, Set.of(allowed));
+    void allowing(String... allowed) {
+        policy = new Policy(Set.of(allowed));
     }
 
     private History history() {

@@ -41,7 +41,6 @@ class WindowsTest extends Scripted {
     }
 
     private void learnWindows(Runnable onClose) {
-        strictly();
         allowances = new Allowances(Set.of(), Set.of(), allowsRepeats, true);
         application = n -> {
             if (Rounds.positionOf(n) == 0 && !window.isEmpty()) {
