@@ -11,6 +11,7 @@ import io.tidemark.inspection.SubscribedGroup;
 import io.tidemark.logged.ErrorBook;
 import io.tidemark.state.ClusterState;
 import io.tidemark.state.GroupState;
+import io.tidemark.state.PartitionState;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.timeline.Period;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -121,6 +123,22 @@ public final class ClusterAccount {
     /** Returns the state of all nodes and partitions at once, without waiting for work that is under way. */
     public static ClusterState stateNow(Cluster cluster) {
         return cluster.view().toState(cluster.clusterId());
+    }
+
+    /**
+     * Returns the condition that the evidence of a test may show a partition. On a cluster that already ran, the test must have created
+     * its topic, or have written, read or asserted on it through the fixture.
+     *
+     * @param startNanos the {@link System#nanoTime} at which the test began
+     */
+    public static Predicate<PartitionState> isOfTest(Cluster cluster, long startNanos) {
+        return partition -> !cluster.running().mayBeOfOthers(partition.topicId())
+                || ClusterWork.localClients(cluster).isUsedSince(partition.topic(), startNanos);
+    }
+
+    /** Returns {@link Cluster#describe()} with only some of the partitions. */
+    public static String describe(Cluster cluster, Predicate<PartitionState> isShown) {
+        return cluster.describe(isShown);
     }
 
     /** Returns a timeline of the cluster in which the text of each fault and each trigger is a sentence. */

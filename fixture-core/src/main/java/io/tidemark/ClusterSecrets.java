@@ -1,10 +1,13 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.recording.RecordedSecrets;
 import io.tidemark.secrets.KnownSecrets;
 import io.tidemark.secrets.SecretRule;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.secrets.StoredSecrets;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,6 +46,14 @@ public final class ClusterSecrets {
         KnownSecrets.noteSystemProperties();
         read(() -> ClusterWork.localClients(cluster).forEachSetting(KnownSecrets::noteSetting));
         return own.andKnown();
+    }
+
+    /** Returns true if a recording of the cluster may have something that its pages hide. */
+    public static boolean mayBeInRecording(Cluster cluster, Path file) {
+        return new RecordedSecrets(of(cluster), (topic, record) -> cluster.services()
+                        .decode(topic, List.of(record))
+                        .get(0))
+                .mayBeIn(file);
     }
 
     /** Returns only those of the cluster's configs. Of the files of a closed cluster, it has what an earlier call has found. */

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -438,9 +439,16 @@ public abstract sealed class InspectableCluster permits Cluster {
 
     /** Returns a text of several lines with the state of every node and every partition. */
     public String describe() {
+        return describe(partition -> true);
+    }
+
+    String describe(Predicate<PartitionState> isShown) {
         ClusterView view = view();
         return "Cluster " + clusterId() + " (seed " + seed() + "), nodes " + view.states() + "\n"
-                + view.partitions().stream().map(PartitionState::toString).collect(Collectors.joining("\n"))
+                + view.partitions().stream()
+                        .filter(isShown)
+                        .map(PartitionState::toString)
+                        .collect(Collectors.joining("\n"))
                 + services.describe();
     }
 }

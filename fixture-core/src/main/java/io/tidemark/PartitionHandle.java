@@ -191,7 +191,7 @@ public final class PartitionHandle {
      * @throws IllegalStateException if the partition has no leader that is ready
      */
     public List<ReplicaRecord> committedRecords() {
-        return cluster.services().decode(topic(), inspection.readableRecords(readable(), false));
+        return readableRecords(false);
     }
 
     /**
@@ -205,7 +205,12 @@ public final class PartitionHandle {
      * @throws IllegalStateException if the partition has no leader that is ready
      */
     public List<ReplicaRecord> readCommittedRecords() {
-        return cluster.services().decode(topic(), inspection.readableRecords(readable(), true));
+        return readableRecords(true);
+    }
+
+    private List<ReplicaRecord> readableRecords(boolean readCommitted) {
+        ClusterWork.localClients(cluster).noteUse(topic);
+        return cluster.services().decode(topic, inspection.readableRecords(readable(), readCommitted));
     }
 
     /**

@@ -125,6 +125,7 @@ public final class TopicHandle {
      * @throws IllegalStateException if a partition has no leader
      */
     public List<PartitionState> forEachRecord(boolean readCommitted, ObjIntConsumer<ReplicaRecord> action) {
+        ClusterWork.localClients(cluster).noteUse(name);
         List<PartitionState> states = snapshot();
         for (PartitionState state : states) {
             Consumer<ReplicaRecord> take = record -> cluster.services()

@@ -15,7 +15,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.serialization.Deserializer;
@@ -117,7 +116,7 @@ public final class Clients implements AutoCloseable {
             all.put("acks", "all");
             all.put("enable.idempotence", "true");
         }
-        Producer<K, V> producer = new KafkaProducer<>(all, key, value);
+        Producer<K, V> producer = new WatchedProducer<>(all, key, value, local);
         ProducerBuffer buffer = new ProducerBuffer(producer);
         local.addProducer(buffer);
         return closedLater(producer, () -> {

@@ -35,6 +35,9 @@ public final class LocalClients {
 
     private final Set<Map.Entry<String, String>> settings = ConcurrentHashMap.newKeySet();
 
+    /** When a test has last written or read each topic through the fixture, by {@link System#nanoTime}. */
+    private final Map<String, Long> lastUses = new ConcurrentHashMap<>();
+
     /** An application that a test framework runs in this JVM. */
     public interface Application {
         /** Returns the buffers of the producers that it shows. */
@@ -99,6 +102,17 @@ public final class LocalClients {
 
     public List<Application> applications() {
         return List.copyOf(applications);
+    }
+
+    /** Notes that a test writes to a topic, reads its records or asserts on it. */
+    public void noteUse(String topic) {
+        lastUses.put(topic, System.nanoTime());
+    }
+
+    /** Returns true if {@link #noteUse} was called for a topic since a value of {@link System#nanoTime}. */
+    public boolean isUsedSince(String topic, long startNanos) {
+        Long last = lastUses.get(topic);
+        return last != null && last - startNanos >= 0;
     }
 
     void noteSettings(Map<String, ?> ofClient) {

@@ -2,6 +2,7 @@ package io.tidemark.diagnosis;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
+import io.tidemark.ClusterWork;
 import io.tidemark.HabitControl;
 import io.tidemark.account.Mismatch;
 import java.lang.ref.WeakReference;
@@ -31,6 +32,7 @@ public final class FailedAssertions {
 
     /** Notes that an assertion fails now, and returns its error unchanged. */
     public static AssertionError note(Cluster cluster, AssertionError error, Mismatch mismatch) {
+        ClusterWork.localClients(cluster).noteUse(mismatch.topic());
         FailedAssertions all = of(cluster);
         all.add(new Failed(new WeakReference<>(error), mismatch, all.momentOf(cluster)));
         return error;

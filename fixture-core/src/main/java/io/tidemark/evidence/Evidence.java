@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * @param title the title of the page, for example the name of the test
  * @param description the cluster and all partitions, in several lines
  * @param events the history of the cluster, in chronological order
- * @param partitions the state of all partitions
+ * @param partitions the state of all partitions; of a cluster that already ran, only those of the topics that the test has used
  * @param records the newest records of each partition in its leader's log, by partition name
  * @param lags the number of records that each group still has to read, by group id and then by partition name
  * @param histories the offsets of every replica over time

@@ -36,12 +36,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -97,22 +99,26 @@ final class EvidenceCollector {
     static void keep(Cluster cluster) {
         if (!cluster.isClosed()) {
             EvidenceCollector collector = new EvidenceCollector(cluster);
-            collector.readCluster(true);
+            collector.readCluster(true, WHOLE_LIFE);
             HabitControl.attached(cluster, Kept.class, Kept::new).collector = collector;
         }
     }
 
-    private void readCluster(boolean forCauses) {
+    private void readCluster(boolean forCauses, Duration testTime) {
+        Predicate<PartitionState> isOfTest = ClusterAccount.isOfTest(cluster, System.nanoTime() - testTime.toNanos());
         // Before the logs, so that they have all that it calls acknowledged.
         Optional<Account> account = forCauses
                 ? read("the account of clients", () -> Optional.of(ClusterAccount.of(cluster)), Optional.empty())
                 : Optional.empty();
-        partitions = read("the partitions", cluster::partitionsNow, List.of());
+        partitions = read(
+                "the partitions",
+                () -> cluster.partitionsNow().stream().filter(isOfTest).toList(),
+                List.of());
         timeline = read("the timeline", cluster::timeline, List.of());
         sentences = read("the faults", () -> ClusterAccount.inSentences(cluster, timeline), timeline);
         description = read(
                 "the state of the nodes",
-                cluster::describe,
+                () -> ClusterAccount.describe(cluster, isOfTest),
                 "Cluster " + cluster.clusterId() + " (seed " + cluster.seed() + ")");
         readRecords(partitions, CommitEvent.latest(timeline));
         if (account.isPresent()) {
@@ -147,7 +153,7 @@ final class EvidenceCollector {
         Optional<When> testStart = Optional.ofNullable(testTime)
                 .map(time -> ClusterAccount.at(cluster, System.nanoTime() - time.toNanos()));
         if (kept == null) {
-            readCluster(testStart.isPresent());
+            readCluster(testStart.isPresent(), Objects.requireNonNullElse(testTime, WHOLE_LIFE));
         } else {
             copy(kept);
         }

@@ -55,6 +55,11 @@ final class ClusterTopics {
         return names;
     }
 
+    /** Returns true if the fixture has created the topic with this id. */
+    boolean hasCreated(String topicId) {
+        return created.stream().anyMatch(id -> id.toString().equals(topicId));
+    }
+
     /** Claims all names, or none. Returns those that another thread has. */
     private synchronized List<String> claim(List<String> names) {
         List<String> taken = names.stream().filter(underWay::contains).toList();

@@ -412,6 +412,11 @@ public final class RunningCluster {
         return topics.create(List.of(topic), timeoutMs()).get(0);
     }
 
+    /** Returns true if a topic may belong to other users: the cluster already ran, and the fixture has not created the topic. */
+    public boolean mayBeOfOthers(String topicId) {
+        return existing != null && !topics.hasCreated(topicId);
+    }
+
     /** Ends all faults. On return every node runs, and every broker sees all others unfenced. */
     public void heal() {
         requireOpen();

@@ -7,10 +7,12 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
 import io.tidemark.diagnosis.LastVerdict;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -214,6 +216,56 @@ class FailureEvidenceIT {
         void fails(Cluster cluster) {
             cluster.warn("store", "refuses canary-of-store");
             throw new AssertionError("no login with canary-of-store");
+        }
+    }
+
+    @Test
+    void aRecordingWithASecretIsSavedOutsideTheEvidence() throws IOException {
+        InnerRun.withEvidenceIn(folder, SendsSecrets.class).ended(0, 4, 0);
+
+        String prefix = "io.tidemark.junit5.FailureEvidenceIT.SendsSecrets.";
+        for (String test : List.of("inAnOldRecord", "inAHeader", "withoutItsName")) {
+            assertThat(folder.resolve(prefix + test).toFile().list()).containsOnly("cluster.html", "cluster.txt");
+            Path file = Path.of("target", "tidemark-private", prefix + test, "cluster.zip");
+            assertThat(ClusterRecording.read(file).length()).isPositive();
+            Files.delete(file);
+        }
+        assertThat(folder.resolve(prefix + "nowhere").resolve("cluster.zip")).exists();
+    }
+
+    static class SendsSecrets {
+        @Test
+        @KafkaCluster(topics = @Topic(name = "logins"))
+        void inAnOldRecord(Producer<String, String> producer) {
+            producer.send(new ProducerRecord<>("logins", "{\"password\":\"abc\"}"));
+            IntStream.range(0, 2_000).forEach(number -> producer.send(new ProducerRecord<>("logins", "ok")));
+            failAfter(new ProducerRecord<>("logins", "ok"), producer);
+        }
+
+        @Test
+        @KafkaCluster(topics = @Topic(name = "logins"))
+        void inAHeader(Producer<String, String> producer) {
+            ProducerRecord<String, String> login = new ProducerRecord<>("logins", "ok");
+            login.headers().add("X-Api-Key", "canary-of-header".getBytes(StandardCharsets.UTF_8));
+            failAfter(login, producer);
+        }
+
+        @Test
+        @KafkaCluster(topics = @Topic(name = "logins"), config = "rsm.config.secret.key=canary-of-config")
+        void withoutItsName(Producer<String, String> producer) {
+            failAfter(new ProducerRecord<>("logins", "tried canary-of-config"), producer);
+        }
+
+        @Test
+        @KafkaCluster(topics = @Topic(name = "logins"), config = "rsm.config.secret.key=canary-of-config")
+        void nowhere(Producer<String, String> producer) {
+            failAfter(new ProducerRecord<>("logins", "{\"user\":\"erika\"}"), producer);
+        }
+
+        private static void failAfter(ProducerRecord<String, String> record, Producer<String, String> producer) {
+            producer.send(record);
+            producer.flush();
+            throw new AssertionError("no login");
         }
     }
 

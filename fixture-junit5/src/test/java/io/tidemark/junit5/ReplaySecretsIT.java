@@ -88,9 +88,8 @@ class ReplaySecretsIT {
         texts.put("console", console.toString(UTF_8));
         try (Stream<Path> files = Files.walk(evidence)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
-                if (!file.endsWith("cluster.zip")) {
-                    texts.put(file.toString(), new String(Files.readAllBytes(file), UTF_8));
-                }
+                assertThat(file.toString()).doesNotEndWith(".zip");
+                texts.put(file.toString(), new String(Files.readAllBytes(file), UTF_8));
             }
         }
 

@@ -3,6 +3,7 @@ package io.tidemark.backend.existing;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.tidemark.Cluster;
 import io.tidemark.OpenTransaction;
@@ -11,6 +12,7 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.settings.BackendType;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -189,13 +192,32 @@ abstract class ExistingClusterContract {
     }
 
     @Test
-    void theEvidenceShowsTheRecords() throws Exception {
+    void theEvidenceHasOnlyTheTopicsThatTheTestHasUsed(@TempDir Path folder) throws Exception {
+        for (String topic : List.of("written", "read", "asserted", "salaries")) {
+            server.createTopic(topic, settings -> {});
+            write(server, topic, "in " + topic);
+        }
         try (Cluster cluster = connected().topic("letters").start()) {
-            write(cluster, "letters", "first");
+            write(server, "letters", "first");
+            write(cluster, "written", "second");
+            assertThat(cluster.topic("read")).hasRecords(1);
+            assertThat(cluster.topic("salaries").exists()).isTrue();
+            AssertionError failure =
+                    catchThrowableOfType(AssertionError.class, () -> assertThat(cluster.partition("asserted", 0))
+                            .hasLeaderEpoch(7));
 
-            Evidence evidence = Evidence.of(cluster, "a test", null);
+            Evidence evidence = Evidence.of(cluster, "a test", failure);
 
+            assertThat(evidence.records()).containsOnlyKeys("letters-0", "written-0", "read-0", "asserted-0");
             assertThat(evidence.records().get("letters-0")).hasSize(1);
+            assertThat(evidence.writeTo(folder)).content().doesNotContain("salaries");
+            assertThat(folder.resolve("cluster.txt"))
+                    .content()
+                    .contains("in written")
+                    .doesNotContain("salaries");
+            assertThat(Evidence.of(cluster, "the next test", null, Duration.ZERO)
+                            .records())
+                    .containsOnlyKeys("letters-0");
         }
     }
 

@@ -2,12 +2,10 @@ package io.tidemark.junit5.report;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.ClusterRecording;
 import io.tidemark.RunningTests;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.diagnosis.FailedAssertions;
 import io.tidemark.diagnosis.LastVerdict;
-import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.evidence.EvidenceBrief;
 import io.tidemark.evidence.EvidenceSecrets;
@@ -15,9 +13,7 @@ import io.tidemark.html.Html;
 import io.tidemark.junit5.nested.NestedInvocation;
 import io.tidemark.names.ProcessConsole;
 import io.tidemark.secrets.Secrets;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,11 +37,6 @@ public final class FailureEvidence implements Consumer<Cluster> {
     private static final Logger LOG = LoggerFactory.getLogger(FailureEvidence.class);
     private static final String DIRECTORY = "tidemark.evidence.directory";
     private static final String MESSAGE = "tidemark.evidence.message";
-    private static final String RECORDING_BYTES = "tidemark.evidence.recording.bytes";
-    private static final long DEFAULT_RECORDING_BYTES = 16 * 1024 * 1024;
-    private static final String WHERE_THE_PROGRAM_IS =
-            "\n  Get tidemark.jar from your Maven repository, as io.tidemark:tidemark-standalone with the classifier all,"
-                    + " or from fixture-core/standalone/target of a built checkout of Tidemark.";
     private static final String OFF = "off";
     private static final int LONGEST_DESCRIPTION = 20_000;
     private static final int MOST_CLOSED = 3;
@@ -322,9 +313,10 @@ public final class FailureEvidence implements Consumer<Cluster> {
             Path page = evidence.writeTo(folder, fileName);
             LOG.info("{} failed; the state of its cluster is in {}", evidence.title(), page.toUri());
             attach(page);
-            return new Written(
-                    true,
-                    "More in " + page.toUri() + record(cluster, page.resolveSibling(fileName + ".zip")) + earlier);
+            String recording = new EvidenceRecording(
+                            Path.of(directory.get()), Path.of(name.get().folder(), fileName + ".zip"))
+                    .save(cluster, settings.apply(EvidenceRecording.MAX_BYTES));
+            return new Written(true, "More in " + page.toUri() + recording + earlier);
         } catch (UncheckedIOException | InvalidPathException e) {
             LOG.warn("Cannot write the evidence of the failed test {}", evidence.title(), e);
             return new Written(false, "No page was written, see " + DIRECTORY + ": " + e.getMessage());
@@ -337,29 +329,6 @@ public final class FailureEvidence implements Consumer<Cluster> {
         } catch (RuntimeException | LinkageError e) {
             // JUnit is too old, or its launcher has no folder for reports. The failure names the page anyway.
             LOG.debug("Cannot attach {} to the report of the test", page, e);
-        }
-    }
-
-    /** Saves the history of the cluster, and returns a line that says how to open it, or why there is none. */
-    private String record(Cluster cluster, Path file) {
-        try {
-            Files.deleteIfExists(file);
-            long mostBytes = settings.apply(RECORDING_BYTES)
-                    .map(UserText::strip)
-                    .map(Long::parseLong)
-                    .orElse(DEFAULT_RECORDING_BYTES);
-            return mostBytes == 0 || cluster.isClosed()
-                    ? ""
-                    : ClusterRecording.saveUpTo(mostBytes, cluster, file)
-                            .map(saved -> "\nOpen the cluster at any instant: java -jar tidemark.jar --open " + file
-                                    + " --at +" + saved.length().toMillis() + "ms" + WHERE_THE_PROGRAM_IS)
-                            .orElse("\nNo recording was saved: the logs exceed " + RECORDING_BYTES + "=" + mostBytes);
-        } catch (UnsupportedByBackendException e) {
-            return "";
-        } catch (NumberFormatException e) {
-            return "\nNo recording was saved: " + RECORDING_BYTES + " must be a number of bytes. " + e.getMessage();
-        } catch (IOException | RuntimeException | OutOfMemoryError e) {
-            return "\nNo recording was saved: " + e.getMessage();
         }
     }
 
