@@ -76,6 +76,8 @@ class ChaosRulesTest {
                         Map.of(
                                 "H2Server",
                                 "starts the server of the application's own H2, which is optional",
+                                "MappedPorts",
+                                "asks the user's Testcontainers, which is no dependency",
                                 "ObjectJson",
                                 "reads the fields of any object that a function of the test returns",
                                 "ProtobufObjects",

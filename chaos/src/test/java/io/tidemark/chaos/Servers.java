@@ -19,8 +19,17 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 public final class Servers implements BeforeAllCallback, BeforeEachCallback {
     private static final String READY = "The servers are ready";
 
-    /** Returns the value of a variable that {@code .ci/services} exports, such as {@code TIDEMARK_REDIS_URL}. */
+    /**
+     * Returns the value of a variable that {@code .ci/services} exports, such as {@code TIDEMARK_REDIS_URL}, and lets replays change
+     * the servers of that script.
+     */
     public static String variable(String name) {
+        String value = exported(name);
+        System.setProperty("tidemark.replay.hosts", exported("TIDEMARK_REPLAY_HOSTS"));
+        return value;
+    }
+
+    private static String exported(String name) {
         return Objects.requireNonNull(
                 System.getProperty(name, System.getenv(name)),
                 name + " is not set. Annotate the test with @NeedsServers, or run it under .ci/services");

@@ -28,6 +28,11 @@ final class H2Dialect implements SqlDialect {
     }
 
     @Override
+    public String client() {
+        return "SELECT MAX(CLIENT_ADDR) FROM INFORMATION_SCHEMA.SESSIONS WHERE SESSION_ID = SESSION_ID()";
+    }
+
+    @Override
     public String identity() {
         // Two databases in memory can have one name, but not the same sessions. Only an administrator sees those.
         return """

@@ -33,6 +33,11 @@ final class MySqlDialect implements SqlDialect {
     }
 
     @Override
+    public String client() {
+        return "SELECT MAX(HOST) FROM information_schema.PROCESSLIST WHERE ID = CONNECTION_ID()";
+    }
+
+    @Override
     public String identity() {
         return "SELECT @@hostname, @@port, @@datadir, DATABASE()";
     }

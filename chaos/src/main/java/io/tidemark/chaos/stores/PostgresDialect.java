@@ -24,6 +24,11 @@ final class PostgresDialect implements SqlDialect {
     }
 
     @Override
+    public String client() {
+        return "SELECT inet_client_port()";
+    }
+
+    @Override
     public String identity() {
         return "SELECT extract(epoch FROM pg_postmaster_start_time()), current_database()";
     }

@@ -83,11 +83,14 @@ public final class RedisDatabase extends SavedStore<RedisDatabase.State> {
         T run() throws IOException;
     }
 
-    public RedisDatabase(String name, InetSocketAddress address, RedisLogin login) {
+    public RedisDatabase(String name, InetSocketAddress address, RedisLogin login, StoreHosts hosts) {
         super(name);
         this.redis = new RedisDumps(address, login);
         this.database = login.database();
         this.address = address;
+        try (RedisDumps asked = new RedisDumps(address, login)) {
+            hosts.require(name, List.of(address), () -> retrying("Reading", asked::clientPort));
+        }
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.tidemark.chaos.gateway.redis.RedisCommand;
 import io.tidemark.chaos.gateway.redis.RedisDumps.Value;
 import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
 import io.tidemark.chaos.gateway.service.Witness;
-import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.restore.SavedStores;
 import io.tidemark.chaos.stores.RedisDatabase.State;
 import java.io.IOException;
@@ -223,12 +222,6 @@ final class RedisReplays implements StoreReplays<State> {
         others.suspend();
         mayHaveWrittenAny = true;
         watch.onWrite(List.of(), true);
-    }
-
-    @Override
-    public void trustUnseenWrites(List<Services.Kind> writes) {
-        prepareAll();
-        trustUnseenWrites();
     }
 
     @Override

@@ -2,9 +2,9 @@ package io.tidemark.chaos.stores;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.chaos.engine.content.BinaryFields;
 import io.tidemark.chaos.engine.content.BinaryValues;
 import io.tidemark.chaos.judge.effects.Effect;
+import io.tidemark.effects.Fields;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -121,10 +121,8 @@ record RowChange(
     /** @param fixed the binary columns of a fixed size */
     Effect effect(String key, Map<String, byte[]> contents, Set<String> fixed) {
         Map<String, List<String>> fields = new TreeMap<>();
-        contents.forEach((column, content) -> fields.putAll(BinaryFields.of(
-                column,
-                content,
-                bytes -> BinaryValues.ofCell(fixed.contains(column) ? BinaryValues.ofFixedCell(bytes) : bytes))));
+        contents.forEach((column, content) -> fields.putAll(Fields.whole(
+                column, BinaryValues.ofCell(fixed.contains(column) ? BinaryValues.ofFixedCell(content) : content))));
         if (after == null) {
             fields.put("(deleted)", List.of("true"));
         }

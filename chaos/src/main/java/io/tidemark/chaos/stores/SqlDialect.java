@@ -22,6 +22,9 @@ sealed interface SqlDialect permits H2Dialect, PostgresDialect, MySqlDialect {
     /** Returns a query whose answer is equal only for connections to one database. */
     String identity();
 
+    /** Returns a query whose answer ends with the port from which the server sees this connection. */
+    String client();
+
     /** Returns the isolation level at which a transaction sees one snapshot of all tables. */
     default int isolation() {
         return Connection.TRANSACTION_REPEATABLE_READ;

@@ -3,7 +3,6 @@ package io.tidemark.chaos.stores;
 import io.tidemark.chaos.gateway.service.ServiceRequest;
 import io.tidemark.chaos.gateway.service.ServiceRequest.Language;
 import io.tidemark.chaos.gateway.service.Witness;
-import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.restore.SavedStores;
 import io.tidemark.chaos.stores.SqlReach.Verb;
 import java.sql.SQLException;
@@ -335,17 +334,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
 
     @Override
     public void trustUnseenWrites() {
-        trustUnseenWrites(List.of());
-    }
-
-    @Override
-    public void trustUnseenWrites(List<Services.Kind> writes) {
-        SqlReach reach = writes.stream()
-                .map(write -> write.language() == Language.SQL
-                        ? ServiceRequest.ofSql(write.statement())
-                        : ServiceRequest.UNKNOWN)
-                .map(this::reachOf)
-                .reduce(links.ofWrites(scope.changedByTest(), Verb.WRITES), SqlReach::and);
+        SqlReach reach = links.ofWrites(scope.changedByTest(), Verb.WRITES);
         others.suspend();
         counts.onRequest(reach).accept(Witness.UNCOUNTED);
         if (scope.add(reach, links.foreignKeys)) {

@@ -3,6 +3,7 @@ package io.tidemark.chaos.stores;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.tables.BorrowedConnection;
 import io.tidemark.tables.SqlProduct;
+import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
@@ -24,7 +25,7 @@ public final class SqlSession implements AutoCloseable {
 
     private final String name;
     private final DatabaseLogins.Login login;
-    private final LocalHosts hosts;
+    private final StoreHosts hosts;
     private @Nullable Open open;
     private String refusedState = "";
 
@@ -35,7 +36,7 @@ public final class SqlSession implements AutoCloseable {
         T run() throws SQLException;
     }
 
-    public SqlSession(String name, DatabaseLogins.Login login, LocalHosts hosts) {
+    public SqlSession(String name, DatabaseLogins.Login login, StoreHosts hosts) {
         this.name = name;
         this.login = login;
         this.hosts = hosts;
@@ -101,7 +102,7 @@ public final class SqlSession implements AutoCloseable {
     String describe() throws SQLException {
         DatabaseMetaData about = connection().getMetaData();
         return "the " + about.getDatabaseProductName() + " database "
-                + connection().getCatalog() + ", " + hosts.requireUrl(name, String.valueOf(about.getURL()));
+                + connection().getCatalog() + ", " + StoreHosts.placeOf(name, String.valueOf(about.getURL()));
     }
 
     void rollBack() {
@@ -118,8 +119,10 @@ public final class SqlSession implements AutoCloseable {
         Connection connection = login.connect();
         boolean isReady = false;
         try {
-            hosts.requireUrl(name, String.valueOf(connection.getMetaData().getURL()));
+            List<InetSocketAddress> addresses = StoreHosts.addressesOf(
+                    name, String.valueOf(connection.getMetaData().getURL()));
             SqlDialect dialect = dialectOf(connection);
+            hosts.require(name, addresses, () -> clientPortOf(connection, dialect));
             Open fresh = new Open(
                     new BorrowedConnection(connection, OptionalInt.of(dialect.isolation())),
                     dialect,
@@ -134,6 +137,21 @@ public final class SqlSession implements AutoCloseable {
                 close();
                 connection.close();
             }
+        }
+    }
+
+    /** Returns the port from which the server sees a connection, if it tells. */
+    static OptionalInt clientPortOf(Connection connection, SqlDialect dialect) {
+        try {
+            String client = BorrowedConnection.rowsOf(connection.createStatement(), dialect.client())
+                    .get(0)
+                    .get(0);
+            if (!connection.getAutoCommit()) {
+                connection.rollback();
+            }
+            return OptionalInt.of(Integer.parseInt(client.substring(client.lastIndexOf(':') + 1)));
+        } catch (SQLException | NumberFormatException e) {
+            return OptionalInt.empty();
         }
     }
 

@@ -1,8 +1,6 @@
 package io.tidemark.chaos.stores;
 
 import io.tidemark.chaos.gateway.service.Witness;
-import io.tidemark.chaos.judge.observe.Services;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;
 
@@ -32,9 +30,6 @@ public interface StoreReplays<S> {
 
     /** Says that the test has taken charge of writes that pass no proxy, until the replay ends. */
     default void trustUnseenWrites() {}
-
-    /** Says that no request passes a proxy, and that the application has sent these. */
-    default void trustUnseenWrites(List<Services.Kind> writes) {}
 
     /** Leaves the store as the test has left it, and fails if reading it then shows a difference. */
     default void finish() {}

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.generated;
 
+import io.tidemark.chaos.Servers;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.generated.Application.Store;
 import java.net.URI;
@@ -55,7 +56,7 @@ final class DatabaseServer implements AutoCloseable {
             this.url = "jdbc:h2:tcp://127.0.0.1:" + h2.get().getPort() + "/" + name;
         } else {
             this.h2 = Optional.empty();
-            this.url = System.getenv(product.variable) + (product == Product.REDIS ? "/" + slot : "");
+            this.url = Servers.variable(product.variable) + (product == Product.REDIS ? "/" + slot : "");
         }
     }
 

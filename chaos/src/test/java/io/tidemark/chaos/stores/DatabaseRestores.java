@@ -8,7 +8,6 @@ import io.tidemark.chaos.gateway.service.ServiceRequest;
 import io.tidemark.chaos.gateway.service.Witness;
 import io.tidemark.chaos.gateway.sql.Dialect;
 import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.restore.Checkpoint;
 import io.tidemark.chaos.judge.restore.SavedStores;
 import io.tidemark.chaos.judge.restore.StoreGuards;
@@ -363,31 +362,6 @@ abstract class DatabaseRestores {
 
         assertThat(guard.preparation()).isEqualTo(Preparation.READY);
         assertThatThrownBy(() -> replay(pay()[0])).hasMessageContaining("The table payment of db cannot be restored");
-    }
-
-    @Test
-    @SuppressWarnings("deprecation") // The methods of aad5a36f.
-    void callerWithoutAGuardNamesTheWritesAfterwards() throws SQLException {
-        String[] tables = {"payment", "account", "audit"};
-        String failure = "insert into audit(what) values ('failed')";
-        List<Services.Sent> writes = List.of(new Services.Sent(
-                new Services.Kind("db", ServiceRequest.Language.SQL, failure, null, null), false, false));
-        List<String> first = rows(tables);
-        stores.addDatabase("db", this::connect);
-        before = stores.save();
-        run(pay());
-        List<String> last = rows(tables);
-        stores.beginReplays(List.of(before, stores.save()), List.of("o-1"));
-
-        for (List<Services.Sent> sent : List.of(List.<Services.Sent>of(), writes)) {
-            stores.restore(before, sent);
-            assertThat(rows(tables)).isEqualTo(first);
-            run(pay());
-            run(failure);
-        }
-        stores.finish(writes);
-
-        assertThat(rows(tables)).isEqualTo(last);
     }
 
     @Test

@@ -123,6 +123,7 @@ class LastRestoreIT {
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-Djava.io.tmpdir=" + folder,
+                        "-Dtidemark.replay.hosts=" + Servers.variable("TIDEMARK_REPLAY_HOSTS"),
                         "-cp",
                         System.getProperty("java.class.path"),
                         program.getName(),

@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.chaos.NeedsServers;
 import io.tidemark.chaos.Servers;
+import io.tidemark.chaos.engine.servers.NamedHosts;
 import io.tidemark.chaos.gateway.redis.RedisCommand;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
 import io.tidemark.chaos.gateway.service.ServiceRequest;
@@ -53,7 +54,7 @@ class RedisRestoresIT {
     private final InetSocketAddress address = new InetSocketAddress(url.getHost(), url.getPort());
     private final RedisLogin login = new RedisLogin("default", url.getUserInfo().split(":")[1], DATABASE);
     private final Jedis redis = new Jedis(url, 60_000);
-    private final SavedStores stores = new SavedStores();
+    private final SavedStores stores = new SavedStores(NamedHosts.parse("localhost"));
     private final StoreGuard guard = StoreGuards.of(stores, new DatabaseLogins(Map.of()));
     private final List<String> console = new ArrayList<>();
     private Checkpoint before;
@@ -235,22 +236,6 @@ class RedisRestoresIT {
 
         assertThat(redis.mget("quota", "unused")).containsExactly("70", "1");
         assertThat(redis.pttl("quota")).isBetween(1L, 3_000L);
-    }
-
-    @Test
-    @SuppressWarnings("deprecation") // The methods of aad5a36f.
-    void callerWithoutAGuardFindsAllKeysRestored() {
-        stores.addRedis("cache", address, login);
-        before = stores.save();
-        redis.incr("paid");
-        stores.beginReplays(List.of(before, stores.save()), List.of("o-1"));
-
-        stores.restore(before, List.of());
-        assertThat(redis.dbSize()).isZero();
-        redis.mset("paid", "2", "failed", "1");
-        stores.finish(List.of());
-
-        assertThat(redis.mget("paid", "failed")).containsExactly("1", null);
     }
 
     @Test

@@ -6,21 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.chaos.gateway.sql.JdbcUrl;
 import io.tidemark.chaos.judge.restore.Checkpoint;
 import io.tidemark.chaos.judge.restore.SavedStores;
-import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.net.InetSocketAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,9 +25,6 @@ class SavedStoresTest {
 
     private final SavedStores stores = new SavedStores();
     private final List<Payment> payments = new ArrayList<>();
-
-    @TempDir
-    Path root;
 
     record Payment(String id, int amount) {}
 
@@ -59,16 +50,17 @@ class SavedStoresTest {
             strings = {
                 "jdbc:postgresql://db.invalid/x?password=hunter2",
                 "jdbc:postgresql://localhost:1,db.invalid:2/x?password=hunter2",
+                "jdbc:postgresql://localhost:1/x",
                 "jdbc:postgresql://127.0.0.1.invalid/x",
                 "jdbc:postgresql:///x?cloudSqlInstance=a&password=hunter2",
                 "jdbc:h2:tcp://db.invalid/mem:x"
             })
-    void databaseOnAnotherHostIsRefusedUnread(String url) {
+    void databaseOutsideTheRunIsRefusedUnread(String url) {
         List<String> calls = new ArrayList<>();
 
         assertThatThrownBy(() -> stores.addDatabase("db", () -> described("PostgreSQL", url, calls)))
                 .isInstanceOf(CannotRestore.class)
-                .hasMessageContaining("embedded, on localhost or in a container")
+                .hasMessageContaining("Give the test a store that is embedded")
                 .hasMessageNotContaining("hunter2");
 
         assertThat(calls).containsExactly("close");
@@ -79,17 +71,6 @@ class SavedStoresTest {
         assertThatThrownBy(() -> stores.addDatabase(
                         "db", () -> described("Oracle", "jdbc:oracle:thin:@localhost:1521/x", new ArrayList<>())))
                 .hasMessageContaining("The database db is Oracle 19");
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"DOCKER_HOST=tcp://engine.invalid:2375", "TESTCONTAINERS_HOST_OVERRIDE=engine.invalid"})
-    void hostOfTheContainersCountsAsLocal(String variable) {
-        LocalHosts hosts = new LocalHosts(Map.of(variable.split("=")[0], variable.split("=")[1]), "", root);
-
-        hosts.requireUrl("db", "jdbc:mysql://engine.invalid:3306/x");
-        hosts.requireUrl("db", "jdbc:postgresql://[::1]:5432/x");
-        assertThatThrownBy(() -> hosts.require("cache", InetSocketAddress.createUnresolved("other.invalid", 1)))
-                .hasMessageContaining("cache is on the host other.invalid");
     }
 
     @Test
@@ -136,29 +117,6 @@ class SavedStoresTest {
                                 .toList(),
                         () -> {}))
                 .hasMessageContaining("With second, the stores have more than 96 MB");
-    }
-
-    @Test
-    void buildInAContainerAcceptsTheHostOfItsEngine() throws IOException {
-        Files.createDirectories(root.resolve("proc/net"));
-        Files.writeString(
-                root.resolve("proc/net/route"), "Iface\tDestination\tGateway\neth0\t00000000\t010200C0\t0003\n");
-        String url = "jdbc:postgresql://192.0.2.1:32768/test";
-        assertThatThrownBy(() -> new LocalHosts(Map.of(), "", root).requireUrl("db", url))
-                .hasMessageContaining("tidemark.replay.hosts");
-
-        Files.createFile(root.resolve(".dockerenv"));
-
-        assertThat(new LocalHosts(Map.of(), "", root).requireUrl("db", url)).isEqualTo("at 192.0.2.1:32768");
-    }
-
-    @Test
-    void settingNamesFurtherHosts() {
-        LocalHosts hosts = new LocalHosts(Map.of(), " cache.invalid, DB.invalid ", root);
-
-        assertThat(hosts.requireUrl("db", "jdbc:mysql://db.invalid/x")).isEqualTo("at db.invalid:3306");
-        assertThatThrownBy(() -> hosts.requireUrl("db", "jdbc:mysql://other.invalid/x"))
-                .isInstanceOf(CannotRestore.class);
     }
 
     @ParameterizedTest

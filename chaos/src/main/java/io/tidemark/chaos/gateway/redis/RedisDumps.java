@@ -8,8 +8,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RedisDumps implements AutoCloseable {
     private static final int PAGE = 1_000;
+    private static final Pattern OWN_PORT = Pattern.compile(" addr=\\S+:(\\d+) .* idle=0 .* cmd=client\\b");
 
     /** Before Redis 7, the time of an expiry is known only from the time that is left. */
     private static final int SAME_EXPIRY_MS = 1_000;
@@ -69,6 +73,15 @@ public final class RedisDumps implements AutoCloseable {
                 .map(line -> line.replaceFirst(",avg_ttl.*", ""))
                 .toList();
         return lines.stream().anyMatch(line -> line.startsWith("rdb_changes")) ? String.join(" ", lines) : "";
+    }
+
+    /** Returns the port from which the server sees this connection, if it tells. */
+    public OptionalInt clientPort() throws IOException {
+        Reply own = redis.call("CLIENT", "INFO");
+        // Before Redis 6.2 there is only the list of all clients, with the last command of each.
+        Reply clients = own instanceof Reply.Text ? own : redis.call("CLIENT", "LIST");
+        Matcher port = OWN_PORT.matcher(clients instanceof Reply.Text text ? text.value() : "");
+        return port.find() ? OptionalInt.of(Integer.parseInt(port.group(1))) : OptionalInt.empty();
     }
 
     /** Passes on all keys, some perhaps twice. A value that is as it is known is not read again. */

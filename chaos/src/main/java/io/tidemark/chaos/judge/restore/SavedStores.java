@@ -1,18 +1,17 @@
 package io.tidemark.chaos.judge.restore;
 
+import io.tidemark.chaos.engine.servers.NamedHosts;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
 import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.chaos.judge.observe.Services;
 import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.stores.Budget;
 import io.tidemark.chaos.stores.CannotRestore;
-import io.tidemark.chaos.stores.LocalHosts;
 import io.tidemark.chaos.stores.OwnStore;
 import io.tidemark.chaos.stores.RedisDatabase;
 import io.tidemark.chaos.stores.SavedStore;
 import io.tidemark.chaos.stores.SqlDatabase;
 import io.tidemark.chaos.stores.SqlSession;
-import io.tidemark.chaos.stores.StoreGuard;
+import io.tidemark.chaos.stores.StoreHosts;
 import io.tidemark.chaos.stores.StoreReplays;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -38,7 +37,7 @@ public final class SavedStores implements AutoCloseable {
     /** The most memory that one state of all stores may take. Checkpoints share what is equal. */
     public static final int MOST_BYTES = 96 << 20;
 
-    private final LocalHosts hosts = LocalHosts.ofThisMachine();
+    private final StoreHosts hosts;
     private final List<SavedStore<?>> stores = new CopyOnWriteArrayList<>();
     /** Also has the names of databases that were there under another name. */
     private final Set<String> added = new HashSet<>();
@@ -49,6 +48,14 @@ public final class SavedStores implements AutoCloseable {
     private Budget used = new Budget();
     private List<Checkpoint> ownRun = List.of();
     private Terms terms = new Terms(Set.of(), line -> {});
+
+    public SavedStores() {
+        this(NamedHosts.ofSetting());
+    }
+
+    public SavedStores(NamedHosts named) {
+        this.hosts = new StoreHosts(named);
+    }
 
     /**
      * What the replays of one test go by.
@@ -72,8 +79,7 @@ public final class SavedStores implements AutoCloseable {
 
     /** Adds one database of a Redis server, unless it is there already. */
     public synchronized void addRedis(String name, InetSocketAddress address, RedisLogin login) {
-        hosts.require(name, address);
-        add(name + " " + login.database(), () -> new RedisDatabase(name, address, login));
+        add(name + " " + login.database(), () -> new RedisDatabase(name, address, login, hosts));
     }
 
     /** @param reset brings the store to its state before the input */
@@ -160,34 +166,6 @@ public final class SavedStores implements AutoCloseable {
         forEach(store -> store.beginReplays(this.ownRun, terms));
     }
 
-    /**
-     * Begins replays whose requests pass no {@link StoreGuard}. Each change of a key of Redis, or of a table that the test or a given
-     * statement writes, then counts as the application's.
-     *
-     * @param input has no effect
-     * @deprecated Use {@link #beginReplays(List, Terms)} and a {@link StoreGuard}, which tells other writers from the application.
-     */
-    @Deprecated
-    public synchronized void beginReplays(List<Checkpoint> ownRun, List<String> input) {
-        beginReplays(ownRun, new Terms(Set.of(), line -> {}));
-        trust(List.of());
-    }
-
-    /** @deprecated Has no effect: the values in a row do not tell who has written it. */
-    @Deprecated
-    public void onInput(List<String> texts) {}
-
-    /** @deprecated Has no effect: the statements of a start count like all others. */
-    @Deprecated
-    public void claim(Checkpoint from, Checkpoint to) {}
-
-    private void trust(List<Services.Sent> writes) {
-        forEach(store -> store.inReplays(replays -> replays.trustUnseenWrites(writes.stream()
-                .map(Services.Sent::kind)
-                .filter(kind -> store.belongsTo(kind.service()))
-                .toList())));
-    }
-
     /** Returns true if a store has the name of this service, or one that begins with it. */
     public boolean has(String service) {
         return stores.stream().anyMatch(store -> store.belongsTo(service));
@@ -227,21 +205,6 @@ public final class SavedStores implements AutoCloseable {
         }
     }
 
-    /**
-     * @param writes what the application has sent since the last restore
-     * @deprecated Use {@link #restore(Checkpoint)} and a {@link StoreGuard}.
-     */
-    @Deprecated
-    public synchronized void restore(Checkpoint target, List<Services.Sent> writes) {
-        if (ownRun.isEmpty()) {
-            throw new IllegalStateException("Call beginReplays before restore");
-        }
-        trust(writes);
-        onApplicationEnded();
-        restore(target);
-        trust(List.of());
-    }
-
     /** Fails if somebody else has written, because the outcome of the open replay may then not be the application's. */
     public synchronized void requireNoOtherWriter() {
         forEach(store -> store.inReplays(StoreReplays::requireNoOtherWriter));
@@ -264,13 +227,6 @@ public final class SavedStores implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
-    }
-
-    /** @deprecated Use {@link #finish()} and a {@link StoreGuard}. */
-    @Deprecated
-    public synchronized void finish(List<Services.Sent> writes) {
-        trust(writes);
-        finish();
     }
 
     /** A failure of one store must not leave the others with the rows of a replay. */
