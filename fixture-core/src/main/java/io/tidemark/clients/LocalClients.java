@@ -38,6 +38,8 @@ public final class LocalClients {
     /** When a test has last written or read each topic through the fixture, by {@link System#nanoTime}. */
     private final Map<String, Long> lastUses = new ConcurrentHashMap<>();
 
+    final SendingThreads senders = new SendingThreads();
+
     /** An application that a test framework runs in this JVM. */
     public interface Application {
         /** Returns the buffers of the producers that it shows. */
@@ -151,6 +153,17 @@ public final class LocalClients {
     public boolean isIdle(String clientId) {
         Polled polled = consumers.get(clientId);
         return polled != null && polled.isIdle();
+    }
+
+    /** Returns true for a consumer of the fixture that this thread has polled last. */
+    public boolean isPolledBy(String clientId, Thread thread) {
+        Polled polled = consumers.get(clientId);
+        return polled != null && thread.equals(polled.thread);
+    }
+
+    /** Returns when a thread has last sent to a topic with a producer of the fixture, by {@link System#nanoTime}. */
+    public OptionalLong lastSendNanos(Thread thread, String clientId, String topic) {
+        return senders.last(thread, clientId, topic);
     }
 
     /** Returns when a consumer of the fixture has begun its last poll, by {@link System#nanoTime}. */

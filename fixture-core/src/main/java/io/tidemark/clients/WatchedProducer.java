@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** A producer that notes the topic of each record, because the fixture does not see the requests to a running cluster. */
 class WatchedProducer<K, V> extends KafkaProducer<K, V> {
     private final LocalClients local;
+    private final String clientId;
 
     WatchedProducer(
             Map<String, Object> settings,
@@ -20,11 +21,13 @@ class WatchedProducer<K, V> extends KafkaProducer<K, V> {
             LocalClients local) {
         super(settings, key, value);
         this.local = local;
+        this.clientId = String.valueOf(settings.get("client.id"));
     }
 
     @Override
     public Future<RecordMetadata> send(ProducerRecord<K, V> record, @Nullable Callback callback) {
         local.noteUse(record.topic());
+        local.senders.note(clientId, record.topic());
         return super.send(record, callback);
     }
 }
