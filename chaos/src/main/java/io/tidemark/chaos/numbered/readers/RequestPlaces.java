@@ -6,6 +6,7 @@ import io.tidemark.chaos.engine.http.AnsweredRequest;
 import io.tidemark.chaos.engine.http.HttpRules;
 import io.tidemark.chaos.engine.http.RequestEffects;
 import io.tidemark.chaos.engine.http.RequestEffects.Result;
+import io.tidemark.chaos.engine.http.TraceHeaders;
 import io.tidemark.chaos.engine.traffic.ServiceTraffic;
 import io.tidemark.chaos.gateway.service.HttpCall;
 import io.tidemark.chaos.judge.effects.Effect;
@@ -29,12 +30,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Collects the HTTP requests that have changed something. One that the service must treat as a repeat is no further effect. */
 final class RequestPlaces {
     /** An id belongs to one input, whose request comes a few times at most. */
     private static final int USES_OF_A_TOKEN = 8;
+
+    private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private final ServiceTraffic services;
     private final Map<String, Requests> kinds = new HashMap<>();
@@ -184,7 +188,10 @@ final class RequestPlaces {
     private static Map<String, String> idsOf(HttpCall http) {
         return http.headers().stream()
                 .map(header -> header.split(":", 2))
-                .filter(header -> Names.isId(header[0]))
+                .filter(header -> !TraceHeaders.contains(header[0]))
+                .filter(header -> Names.isId(header[0])
+                        || Names.isIdempotencyKey(header[0])
+                        || UUID.matcher(header[1]).find())
                 .collect(Collectors.toMap(
                         header -> header[0].toLowerCase(Locale.ROOT),
                         header -> header[1].strip(),

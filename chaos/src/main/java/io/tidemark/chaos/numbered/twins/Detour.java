@@ -160,16 +160,11 @@ record Detour(
                 !isAnswer);
     }
 
-    /** Tests may have allowed this as {@link #besideEffects}, whose line also covers an input that is seen to be done. */
+    /** For an input that may lack an effect, so that the line of {@link #besideEffects} must not cover it. */
     Doubt besideRemaining(Set<String> reached) {
         String question = "Later input has overwritten its other effects, if it had any. Is it harmless that an input "
                 + place.where() + " leaves these effects?";
-        return new Doubt(
-                besideEffects().difference(),
-                question,
-                hasSign(),
-                !isAnswer,
-                besidePart(reached, false).difference());
+        return new Doubt(besidePart(reached, false).difference(), question, hasSign(), !isAnswer);
     }
 
     Doubt withoutInput() {

@@ -10,7 +10,7 @@ import io.tidemark.chaos.judge.report.Policy;
  * @param difference names it for {@code allowing(...)}. Tests contain these texts, so none may ever change
  * @param hasSign true if a name, a status or the like suggests that it is harmless
  * @param mayBeNoise true if it becomes a question when it also happens without a fault. Otherwise its place is then not compared
- * @param narrower names only this kind of the difference, so that its line allows less. Either line allows it. Empty if there is none
+ * @param narrower is offered in its place, because it says more about what was seen. Either line allows it. Empty if there is none
  */
 public record Doubt(String difference, String question, boolean hasSign, boolean mayBeNoise, String narrower) {
     public Doubt(String difference, String question, boolean hasSign, boolean mayBeNoise) {
@@ -38,6 +38,10 @@ public record Doubt(String difference, String question, boolean hasSign, boolean
 
     Doubt asNoise(boolean isPossible) {
         return new Doubt(difference, question, hasSign, isPossible, narrower);
+    }
+
+    Doubt named(String name) {
+        return new Doubt(name, question, hasSign, mayBeNoise);
     }
 
     Doubt narrowedTo(String name) {

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * {@code verify()}.
  */
 record Doubts(Place place) {
+    /** Comes before the name of an HTTP header in a difference. */
+    static final String HEADER = "header ";
+
     private static final String IS_HARMLESS = "Is that harmless?";
 
     /** Returns true if the name of the place suggests that it records each attempt. */
@@ -38,7 +41,7 @@ record Doubts(Place place) {
         return ofPlace().isPresent() || place.has(Trait.NEWLY_READ);
     }
 
-    /** Returns the question that covers every difference in the place, if there is one. */
+    /** Returns the question that covers every difference in the place but a loss, if there is one. */
     Optional<Doubt> ofPlace() {
         if (place.has(Trait.READ_BACK)) {
             return Optional.of(new Doubt(
@@ -59,32 +62,36 @@ record Doubts(Place place) {
     /** Returns the doubt about a deviation in a secondary place. */
     Doubt ofSecondary(Deviation deviation) {
         Doubt own = deviation.doubt();
+        // A sum that falls short is a loss too, unless its field may be bookkeeping.
+        if (deviation.damage() == Damage.LOST
+                || (deviation.damage() == Damage.WRONG_VALUE && !deviation.isFinal() && own == null)) {
+            return ofLoss();
+        }
+        String kind = deviation.damage() == Damage.DUPLICATED ? "unequal repeats " : "unusual effects ";
         return ofPlace()
-                .map(all -> place.has(Trait.READ_BACK) ? ofIntermediate(all, deviation) : all)
-                .orElseGet(() -> own != null
-                        ? own.asNoise(true)
-                        : new Doubt(
-                                switch (deviation.damage()) {
-                                            case LOST -> "losses ";
-                                            case DUPLICATED -> "unequal repeats ";
-                                            default -> "unusual effects ";
-                                        }
-                                        + place.where(),
-                                IS_HARMLESS,
-                                false,
-                                true));
+                .map(all -> place.has(Trait.READ_BACK)
+                        ? all.narrowedTo("further or other records in the intermediate topic " + place.name())
+                        : all)
+                .orElseGet(() ->
+                        own != null ? own.asNoise(true) : new Doubt(kind + place.where(), IS_HARMLESS, false, true));
     }
 
-    /** A reader may drop repeats, and still need each record. */
-    private Doubt ofIntermediate(Doubt all, Deviation deviation) {
-        return deviation.damage() != Damage.LOST
-                ? all.narrowedTo("further or other records in the intermediate topic " + place.name())
-                : new Doubt(
-                        all.difference(),
-                        "Is it harmless that a record of " + place.name() + " is lost?",
+    /** A reader may drop repeats, and still need each record. So no other line allows a loss. */
+    private Doubt ofLoss() {
+        if (place.has(Trait.READ_BACK)) {
+            return new Doubt(
+                    "losses in the intermediate topic " + place.name(),
+                    "Is it harmless that a record of " + place.name() + " is lost?",
+                    true,
+                    true);
+        }
+        return place.has(Trait.EXPIRING)
+                ? new Doubt(
+                        "losses in the cache " + place.name(),
+                        "Is it harmless that a write to these keys is lost?",
                         true,
-                        true,
-                        "losses in the intermediate topic " + place.name());
+                        true)
+                : new Doubt("losses " + place.where(), IS_HARMLESS, false, true);
     }
 
     /** For an effect beside the usual ones, with other content. */
@@ -158,15 +165,19 @@ record Doubts(Place place) {
                 : new Doubt(difference, IS_HARMLESS, false, false);
     }
 
-    /** For a repeat that the test has allowed, with another generated value. */
-    Doubt ofUnequalRepeat(String path, boolean isOfEnvelope) {
+    /**
+     * For a repeat that the test has allowed, with another generated value.
+     *
+     * @param hasSign true if more than its name suggests that the value does not matter
+     */
+    Doubt ofUnequalRepeat(String path, boolean hasSign) {
         return mayBeLog()
                 ? ofLog()
                 : new Doubt(
                         "repeats " + place.where() + " with another " + path,
                         "To keep an id equal in each attempt, derive it from the input. Can the receivers recognize a repeat although its "
                                 + path + " differs?",
-                        isOfEnvelope || Names.isOfAnAttempt(path) || isBookkeeping(path),
+                        hasSign || Names.isOfAnAttempt(path) || isBookkeeping(path),
                         true);
     }
 
@@ -179,6 +190,12 @@ record Doubts(Place place) {
                         : IS_HARMLESS,
                 hasSign,
                 mayBeNoise);
+    }
+
+    /** Returns true if the name of a field or an HTTP header suggests that it describes one attempt to send a request. */
+    static boolean describesAttempt(String path) {
+        String name = path.startsWith(HEADER) ? path.substring(HEADER.length()) : path;
+        return Names.isOfAnAttempt(name) || isBookkeeping(name);
     }
 
     /** Returns true if the name of a field suggests a counter of attempts, a time or the name of an instance. */

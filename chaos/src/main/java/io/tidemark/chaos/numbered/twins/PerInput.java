@@ -101,8 +101,10 @@ final class PerInput {
         }
 
         private static List<Effect> withoutRepeats(List<Effect> effects) {
-            Set<Map<String, List<String>>> seen = new HashSet<>();
-            return effects.stream().filter(effect -> seen.add(effect.fields())).toList();
+            Set<List<Object>> seen = new HashSet<>();
+            return effects.stream()
+                    .filter(effect -> seen.add(List.of(effect.fields(), effect.ids())))
+                    .toList();
         }
 
         /** Returns the inputs whose effects have to be there now. */

@@ -108,17 +108,12 @@ record SharedValue(Field original, Field copy) {
     /** Returns a deviation for each of these inputs that has different values in the two places. */
     List<Deviation> compare(Snapshot now, List<Sample> samples) {
         Place place = now.stateOf(copy.place());
-        Doubts ofOriginal = new Doubts(original.place());
-        Doubts doubts = ofOriginal.mayBeLog() ? ofOriginal : new Doubts(place);
-        // A test that allows a log of attempts, or a repeat with another value, has said that the value does not
-        // matter.
         Doubt doubt = new Doubt(
-                doubts.ofUnequalRepeat(copy.path(), false).difference(),
+                "another value in " + copy.name() + " than in " + original.name(),
                 "Is it harmless that " + copy.name() + " differs from " + original.name() + "?",
-                doubts.mayBeLog(),
-                true,
-                "another value in " + copy.name() + " than in " + original.name());
-        String what = "has " + doubt.narrower() + ". Without a fault, they are equal";
+                new Doubts(original.place()).mayBeLog() || new Doubts(place).mayBeLog(),
+                true);
+        String what = "has " + doubt.difference() + ". Without a fault, they are equal";
         Map<Long, Boolean> agreement = agreement(now, samples);
         return samples.stream()
                 .filter(sample -> !agreement.getOrDefault(sample.number(), true))

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the effects of one input in one place with those of its twin, and its repeats with each other. */
@@ -159,32 +160,79 @@ final class TwinComparison {
                         isOtherDecision ? null : doubts.ofUnequalRepeat(path, contents.isOfEnvelope(path)));
             }
         }
+        List<String> otherIds = rule.isShared(effect) || rule.isShared(first) ? List.of() : headersWithNewIds(effect);
+        if (rule.allowsRepeats()) {
+            otherIds.forEach(this::askAboutRepeat);
+        }
         if (!rule.allowsRepeats() && isOneMore) {
-            String key = contents.sharedKey(effect, first, number).orElse("");
-            Doubt doubt = doubts.ofRepeat(
-                    kindOf(effect),
-                    key,
+            onForbiddenRepeat(
+                    effect,
+                    first,
                     differing.stream()
                             .filter(path -> !contents.isOfEnvelope(path))
-                            .toList());
-            add(
-                    Damage.DUPLICATED,
-                    "",
-                    count(),
-                    doubt == null || !key.isEmpty() ? doubt : byHeader(doubt, effect, first));
+                            .toList(),
+                    otherIds);
         }
     }
 
-    /** If a header has an id of the input alone, the line for its repeats does not cover one that has a new id. */
-    private Doubt byHeader(Doubt doubt, Effect repeat, Effect first) {
+    /**
+     * Adds a repeat with the line that allows it. That line covers only an equal repeat, or one that has the same key and differs in
+     * what describes its attempt. Each other difference is a question of its own.
+     */
+    private void onForbiddenRepeat(Effect effect, Effect first, List<String> differing, List<String> otherIds) {
+        Optional<String> key = contents.sharedKey(effect, first, sample.number());
+        Optional<String> header = sharedHeader(effect, first);
+        Doubt doubt = doubts.ofRepeat(kindOf(effect), key.orElse(""), differing);
+        if (doubt != null && key.isEmpty() && header.isPresent()) {
+            String name = doubt.difference() + " with the same header " + header.get();
+            doubt = otherIds.isEmpty() || doubts.mayBeLog() ? doubt.narrowedTo(name) : doubt.named(name);
+        }
+        add(Damage.DUPLICATED, "", count(), doubt);
+        if (doubt != null && !doubts.mayBeLog()) {
+            // Without a key, the line names the fields that differ.
+            Stream.concat(key.isPresent() ? differing.stream() : Stream.empty(), otherIds.stream())
+                    .filter(path -> (key.isEmpty() && header.isEmpty()) || !Doubts.describesAttempt(path))
+                    .forEach(this::askAboutRepeat);
+        }
+    }
+
+    private void askAboutRepeat(String path) {
+        add(
+                Damage.UNEXPECTED,
+                path,
+                left() + ", and a later one has another " + path,
+                doubts.ofUnequalRepeat(path, true));
+    }
+
+    /** Returns a header that has an id of the input alone, and is equal in both requests. */
+    private Optional<String> sharedHeader(Effect repeat, Effect first) {
         return first.ids().entrySet().stream()
                 .filter(id -> id.getValue().equals(repeat.ids().get(id.getKey()))
                         && twin.effects().stream()
                                 .noneMatch(usual -> usual.ids().containsValue(id.getValue())))
                 .map(Map.Entry::getKey)
-                .min(Comparator.naturalOrder())
-                .map(header -> doubt.narrowedTo(doubt.difference() + " with the same header " + header))
-                .orElse(doubt);
+                .min(Comparator.naturalOrder());
+    }
+
+    /** Returns the headers, as {@code header webhook-id}, in which requests like this one have more ids than the twin has requests. */
+    private List<String> headersWithNewIds(Effect repeat) {
+        List<Effect> alike = own.stream()
+                .filter(other -> contents.differences(repeat, sample.number(), other, sample.number())
+                        .isEmpty())
+                .toList();
+        long usual =
+                twin.effects().stream().filter(other -> isLike(repeat, other)).count();
+        return alike.stream()
+                .flatMap(effect -> effect.ids().keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(header -> alike.stream()
+                                .map(effect -> effect.ids().get(header))
+                                .distinct()
+                                .count()
+                        > usual)
+                .map(header -> Doubts.HEADER + header)
+                .toList();
     }
 
     /** Returns what tells an effect from the other ones of its input, so that a waiver for a query does not cover a mutation. */

@@ -150,11 +150,12 @@ class HttpWritesIT {
 
     @Test
     void patchWithoutContentAndIdsInHeadersAreNoted() throws Exception {
-        send("PATCH", "/orders/126000", "paid", 204, "Webhook-Id", "w-1");
+        String delivery = UUID.randomUUID().toString();
+        send("PATCH", "/orders/126000", "paid", 204, "Webhook-Id", "w-1", "Delivery", delivery, "X-Amzn-Trace-Id", "7");
 
         Place patches = instance.place("bank PATCH /orders/?");
         assertThat(patches.traits()).containsExactly(Place.Trait.PATCHED);
-        assertThat(patches.effects().get(0).ids()).isEqualTo(Map.of("webhook-id", "w-1"));
+        assertThat(patches.effects().get(0).ids()).isEqualTo(Map.of("webhook-id", "w-1", "delivery", delivery));
     }
 
     @Test

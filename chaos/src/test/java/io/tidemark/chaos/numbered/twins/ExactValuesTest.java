@@ -6,16 +6,21 @@ import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.Place;
 import java.math.BigDecimal;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests harm that a right sum, a tolerance or a generated value could hide, beside correct applications that look alike. */
 class ExactValuesTest extends Scripted {
+    private static final String HOOKS = "api POST /hooks";
+
     private final Map<String, BigDecimal> balances = new HashMap<>();
     private float single;
 
@@ -144,6 +149,8 @@ class ExactValuesTest extends Scripted {
                 .asString()
                 .contains("has another value in mail POST /mails.v.text than in voucher.v.code");
         allowing("repeats at mail POST /mails with another v.text");
+        assertThat(findings()).hasSize(1);
+        allowing("another value in mail POST /mails.v.text than in voucher.v.code");
         assertThat(findings()).isEmpty();
     }
 
@@ -172,30 +179,90 @@ class ExactValuesTest extends Scripted {
         allowing(repeats);
         assertThat(differences()).containsExactly(losses);
         allowing("differences in the intermediate topic seats topic");
+        assertThat(differences()).containsExactly(losses);
+    }
+
+    @Test
+    void sumThatFallsShortInACacheIsALoss() {
+        traits.put("quota", Set.of(Place.Trait.EXPIRING));
+        LongConsumer book = n -> put("booking", "" + n, "" + n);
+        learn(book.andThen(n -> add("quota", "shop", 30)));
+        allowing("differences in the cache quota");
+        trial(0, -1);
+        assertThat(differences()).isEmpty();
+
+        trial(book);
+
+        assertThat(differences()).containsExactly("losses in the cache quota");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"repeats at api POST /hooks", "repeats at api POST /hooks with the same header webhook-id"})
+    void lineForARepeatDoesNotCoverOneWithANewIdInAHeader(String line) {
+        traits.put(HOOKS, Set.of(Place.Trait.ANSWERED_WITH_200));
+        learn(n -> post("" + n, Map.of("webhook-id", "id-" + n)));
+        trial(0, -1);
+        assertThat(differences()).containsExactly("repeats at api POST /hooks with the same header webhook-id");
+        allowing(line);
+        assertThat(differences()).isEmpty();
+
+        application = n -> post("" + n, Map.of("webhook-id", newId()));
+        trial(0, -1);
+
+        assertThat(differences()).contains("repeats at api POST /hooks with another header webhook-id");
+    }
+
+    @Test
+    void serviceThatMayGetRepeatsMustGetEqualOnes() {
+        allowances = new Allowances(Set.of(), Set.of(HOOKS), false);
+        learn(n -> post("" + n, Map.of("order-id", "id-" + n, "webhook-id", newId())));
+        trial(0, -1);
+
+        assertThat(differences()).containsExactly("repeats at api POST /hooks with another header webhook-id");
+    }
+
+    @Test
+    void idOfAnAttemptMayDifferOnlyBesideTheKeyThatTheLineNames() {
+        traits.put(HOOKS, Set.of(Place.Trait.ANSWERED_WITH_200));
+        learn(n -> post("" + n, Map.of("webhook-id", "id-" + n, "x-request-id", newId())));
+        trial(0, -1);
+        String line = "repeats at api POST /hooks with the same header webhook-id";
+
+        allowing("repeats at api POST /hooks");
+        assertThat(differences()).containsExactly(line);
+        allowing(line);
         assertThat(differences()).isEmpty();
     }
 
     @Test
-    void lineForARepeatWithTheSameHeaderDoesNotCoverANewOne() {
-        String hooks = "api POST /hooks";
-        traits.put(hooks, Set.of(Place.Trait.ANSWERED_WITH_200));
-        learn(n -> post(hooks, n, "id-" + n));
+    void equalRequestsOfOneInputMayEachHaveTheirOwnId() {
+        allowances = new Allowances(Set.of(), Set.of(HOOKS), false);
+        learn(n -> List.of("a-", "b-").forEach(part -> post("" + n, Map.of("webhook-id", part + n))));
         trial(0, -1);
-        String line = "repeats at api POST /hooks with the same header webhook-id";
-        assertThat(differences()).containsExactly(line);
 
-        allowing(line);
         assertThat(differences()).isEmpty();
-        application = n -> post(hooks, n, "id-" + random.nextLong());
-        trial(0, -1);
-        assertThat(differences()).containsExactly("repeats at api POST /hooks");
     }
 
-    private void post(String place, long number, String id) {
+    @ParameterizedTest
+    @CsvSource({"voucher, true", "trace_id, false"})
+    void lineForTheSameKeyDoesNotCoverAnotherGeneratedValue(String field, boolean isAsked) {
+        learn(n -> post("{\"idempotency_key\": " + n + ", \"" + field + "\": \"" + newId() + "\"}", Map.of()));
+        allowing("repeats at api POST /hooks with the same v.idempotency_key");
+        trial(0, -1);
+
+        assertThat(findings()).isEmpty();
+        assertThat(differences())
+                .isEqualTo(isAsked ? List.of("repeats at api POST /hooks with another v.voucher") : List.of());
+    }
+
+    private String newId() {
+        return new UUID(random.nextLong(), random.nextLong()).toString();
+    }
+
+    private void post(String body, Map<String, String> ids) {
         String key = "" + sequence++;
-        put(place, key, "" + number);
-        contents.get(place)
-                .computeIfPresent(key, (same, plain) -> new Effect("", plain.fields(), key, Map.of("webhook-id", id)));
+        put(HOOKS, key, body);
+        contents.get(HOOKS).computeIfPresent(key, (same, plain) -> new Effect("", plain.fields(), key, ids));
     }
 
     @Test

@@ -406,8 +406,10 @@ class QuestionsTest extends Scripted {
     void keysWithAnExpiryAreCompared() {
         traits.put("price", Set.of(Place.Trait.EXPIRING));
         learn(pay.andThen(n -> put("price", "" + n, "" + n)));
+        trial(0, -1);
         trial(pay);
-        assertIsQuestion("differences in the cache price");
+        allowing("differences in the cache price");
+        assertThat(differences()).containsExactly("losses in the cache price");
     }
 
     @Test
