@@ -2,15 +2,19 @@ package io.tidemark.chaos.numbered;
 
 import io.tidemark.chaos.engine.instances.Bypasses;
 import io.tidemark.chaos.engine.instances.Instances;
+import io.tidemark.chaos.engine.plan.FaultSelection;
+import io.tidemark.chaos.engine.traffic.Step.Role;
 import io.tidemark.chaos.engine.traffic.TopicTraffic;
 import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.WorkCycle;
 import io.tidemark.chaos.judge.report.Coverage;
+import io.tidemark.chaos.judge.report.Question;
 import io.tidemark.chaos.numbered.described.DeadLetters;
 import io.tidemark.chaos.numbered.described.UndescribedWrites;
 import io.tidemark.chaos.numbered.trials.RunState;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Reports the limits of a verdict that apply to its application. */
 record Limits(
@@ -41,7 +45,9 @@ record Limits(
                             + "] through instance.bootstrapServers(), so no fault could be injected into its writes."
                             + " Connect the producer of that topic to this address"));
         }
-        if (!described.isEmpty()) {
+        if (described.isEmpty()) {
+            askAboutIsolation(cycles);
+        } else {
             askAboutTopics(described);
             askAboutServices(described);
         }
@@ -70,6 +76,26 @@ record Limits(
                             + (left.size() > MOST_NAMES ? " and more" : ""),
                     "they use Kafka and outlive the close() of their instance, so they may disturb later tests");
         }
+    }
+
+    /** Asks about each stage that writes in transactions and reads aborted input, because no trial has sent it any. */
+    private void askAboutIsolation(List<WorkCycle> cycles) {
+        if (!test.hasAbortedInput() || test.selection().lastTrial().equals(FaultSelection.ABORTED_INPUT)) {
+            return;
+        }
+        IntStream.range(0, cycles.size())
+                .filter(stage ->
+                        cycles.get(stage).has(Role.END) && cycles.get(stage).has(WorkCycle.Trait.READS_UNCOMMITTED))
+                .mapToObj(stage ->
+                        stage == 0 ? test.inputs() : List.of(test.chain().get(stage - 1)))
+                .flatMap(List::stream)
+                .filter(traffic.topics()::isReadUncommitted)
+                .forEach(topic -> run.coverage.ask(new Question(
+                        "uncommitted reads of " + topic,
+                        "the application writes in transactions, but reads " + topic
+                                + " with isolation.level=read_uncommitted, so it also processes records of aborted transactions",
+                        "To skip them, set isolation.level=read_committed. Is it certain that no producer of " + topic
+                                + " uses transactions?")));
     }
 
     private void askAboutTopics(List<DescribedOutput> described) {

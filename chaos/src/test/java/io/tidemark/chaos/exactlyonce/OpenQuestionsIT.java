@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.chaos.Conclusion;
 import java.nio.file.Files;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Follows a question from the verdict that shows it to the line that answers it. */
 @Tag("slow")
@@ -53,6 +57,35 @@ class OpenQuestionsIT extends Bookshop {
                 test.allowing("further entries in payment_log").verify();
         assertThat(verdict.conclusion()).isEqualTo(Conclusion.HOLDS);
         assertThat(verdict.report()).contains("further entries in payment_log: allowed by the test");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"read_uncommitted, true", "read_committed, false"})
+    void transactionalServiceThatReadsUncommittedIsAQuestion(String level, boolean isAsked) throws Exception {
+        ExactlyOnceVerdict verdict = test.onlyTrial("a kill after END_TXN")
+                .pipeline(
+                        1,
+                        instance -> new Application(
+                                new Pipeline.Instance(
+                                        0,
+                                        instance.bootstrapServers(),
+                                        "orders",
+                                        "bills",
+                                        "billing",
+                                        instance.clientConfig()),
+                                started -> WrongPipelines.copy(
+                                        started,
+                                        started.consumer(Map.of("isolation.level", level)),
+                                        started.transactional(),
+                                        records -> {})))
+                .verdict();
+
+        assertThat(verdict.conclusion())
+                .as(verdict.report())
+                .isEqualTo(isAsked ? Conclusion.SHOWN_NOTHING : Conclusion.HOLDS);
+        assertThat(verdict.questions())
+                .map(OpenQuestion::difference)
+                .isEqualTo(isAsked ? List.of("uncommitted reads of orders") : List.of());
     }
 
     @Test

@@ -1,9 +1,11 @@
 package io.tidemark.chaos.engine.injection;
 
+import io.tidemark.chaos.engine.traffic.Step;
 import io.tidemark.chaos.engine.traffic.WorkCycle;
 import io.tidemark.chaos.engine.traffic.WorkCycle.Membership;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * One application under test, with all that decides which faults apply to it.
@@ -14,6 +16,15 @@ import java.util.Set;
  */
 public record ApplicationProfile(
         WorkCycle cycle, List<Integer> instances, boolean hasHiddenWrites, Set<String> replicated) {
+    /** Returns the same application on a cluster on which each topic of its steps has two replicas in sync. */
+    public ApplicationProfile withReplicas() {
+        return new ApplicationProfile(
+                cycle,
+                instances,
+                hasHiddenWrites,
+                cycle.steps().stream().map(Step::target).collect(Collectors.toSet()));
+    }
+
     boolean hasPeers() {
         return instances.size() > 1;
     }

@@ -211,6 +211,7 @@ public final class TrialPlan {
                                         + selection.kills().orElse(0) + ")"
                                 : "the application did not repeat this step often enough")));
         for (ApplicationProfile profile : profiles.get()) {
+            reportUnreplicated(profile, coverage);
             profile.cycle()
                     .opaque()
                     .forEach(step -> coverage.notTried(
@@ -221,6 +222,18 @@ public final class TrialPlan {
                 coverage.notTried("another instance that takes over", "needs 2 instances");
             } else if (profile.instances().size() == 1 && !profile.cycle().has(Role.FETCH)) {
                 coverage.notTried("another instance that works beside it", "needs 2 instances");
+            }
+        }
+    }
+
+    /** Reports the trials that only a second replica would allow. */
+    private void reportUnreplicated(ApplicationProfile profile, Coverage coverage) {
+        for (StepFault fault : faults) {
+            if (selection.kinds().contains(fault.kind())) {
+                List<Step> possible = fault.steps(profile).toList();
+                fault.steps(profile.withReplicas())
+                        .filter(step -> !possible.contains(step))
+                        .forEach(step -> coverage.notTried(fault.nameAt(step), fault.needs()));
             }
         }
     }

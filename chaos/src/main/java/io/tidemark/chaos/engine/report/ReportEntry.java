@@ -42,7 +42,12 @@ record ReportEntry(String head, List<String> lines) {
     }
 
     static ReportEntry of(String text) {
-        return new ReportEntry(sentence(text), List.of());
+        return of(text, List.of());
+    }
+
+    static ReportEntry of(String head, List<String> lines) {
+        return new ReportEntry(
+                sentence(head), lines.stream().map(ReportEntry::sentence).toList());
     }
 
     private static ReportEntry of(int number, Question question) {

@@ -5,6 +5,7 @@ import io.tidemark.chaos.judge.report.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The few lines about a report that the console gets, and the same as Markdown for the summary of a build. */
 public final class ReportSummary {
@@ -14,7 +15,9 @@ public final class ReportSummary {
     public static String console(String test, Report report) {
         String headline = "Tidemark: " + ReportText.headline(report) + ", in " + test;
         return ConsoleWidth.fitted(headline.replaceAll("\\p{Cc}+", " "))
-                + entries(report).stream().map(entry -> "\n" + entry.text("  ")).collect(Collectors.joining())
+                + Stream.concat(entries(report).stream(), untried(report))
+                        .map(entry -> "\n" + entry.text("  "))
+                        .collect(Collectors.joining())
                 + (report.page().isEmpty() ? "" : "\n  " + report.page());
     }
 
@@ -37,13 +40,23 @@ public final class ReportSummary {
         List<ReportEntry> entries = new ArrayList<>(ReportEntry.allOf(report));
         if (report.violations().isEmpty()) {
             report.setAside().forEach(records -> entries.add(ReportEntry.of("Set aside " + records)));
-            int untried = report.gaps(Gap.Kind.NOT_TRIED).size();
+
             List<String> unchecked =
                     report.gaps(Gap.Kind.NOT_CHECKED).stream().map(Gap::what).toList();
-            entries.add(ReportEntry.of("Not tried: " + untried + (untried == 1 ? " fault" : " faults")
-                    + ". Not checked: " + (unchecked.isEmpty() ? "nothing" : String.join("; ", unchecked))));
+            entries.add(
+                    ReportEntry.of("Not checked: " + (unchecked.isEmpty() ? "nothing" : String.join("; ", unchecked))));
         }
         return entries;
+    }
+
+    /** Names the trials that a run without findings has left out, with a line for each reason. */
+    private static Stream<ReportEntry> untried(Report report) {
+        List<Gap> gaps = report.gaps(Gap.Kind.NOT_TRIED);
+        return gaps.isEmpty() || !report.violations().isEmpty()
+                ? Stream.empty()
+                : Stream.of(ReportEntry.of(
+                        "Not tried: " + gaps.size() + (gaps.size() == 1 ? " fault" : " faults"),
+                        ReportText.byReason(gaps)));
     }
 
     private static String folded(String title, List<Gap> gaps) {

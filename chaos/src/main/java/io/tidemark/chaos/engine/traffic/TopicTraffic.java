@@ -28,6 +28,7 @@ public final class TopicTraffic {
     private final Map<String, Long> written = new ConcurrentHashMap<>();
     private final Set<String> writtenPlainly = ConcurrentHashMap.newKeySet();
     private final Set<String> read = ConcurrentHashMap.newKeySet();
+    private final Set<String> readUncommitted = ConcurrentHashMap.newKeySet();
 
     TopicTraffic(Gateways gateways, StartupRequests starts) {
         this.starts = starts;
@@ -50,7 +51,13 @@ public final class TopicTraffic {
                             StepReader.count(partition.records()),
                             Long::sum)));
         } else if (exchange.request() instanceof FetchRequest fetch) {
-            fetch.topics().forEach(topic -> read.add(gateways.topicName(topic.topic(), topic.topicId())));
+            fetch.topics().forEach(topic -> {
+                String name = gateways.topicName(topic.topic(), topic.topicId());
+                read.add(name);
+                if (fetch.isolationLevel() == 0) {
+                    readUncommitted.add(name);
+                }
+            });
         } else if (exchange.request() instanceof ShareFetchRequest fetch) {
             fetch.topics().forEach(topic -> read.add(gateways.topicName(topic.topicId())));
         } else if (exchange.request() instanceof JoinGroupRequest join && "connect".equals(join.protocolType())) {
@@ -89,6 +96,11 @@ public final class TopicTraffic {
     private boolean isInternalToConnect(String topic) {
         Matcher name = OF_CONNECT.matcher(topic);
         return name.matches() && groupsOfWorkers.contains(name.group(1)) && isRead(topic);
+    }
+
+    /** Returns true if a consumer has fetched the topic with {@code isolation.level=read_uncommitted}. */
+    public boolean isReadUncommitted(String topic) {
+        return readUncommitted.contains(topic);
     }
 
     public boolean isRead(String topic) {

@@ -11,6 +11,7 @@ import io.tidemark.chaos.engine.traffic.Step.Role;
 import io.tidemark.chaos.engine.traffic.WorkCycle;
 import io.tidemark.chaos.engine.traffic.WorkCycle.Membership;
 import io.tidemark.chaos.judge.report.Coverage;
+import io.tidemark.chaos.judge.report.Gap;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.requests.ClientFault;
 import java.util.HashSet;
@@ -47,6 +48,19 @@ class TrialPlanTest {
         assertThat(trials(FETCH, find, INSERT, COMMIT))
                 .extracting(Trial::name)
                 .contains("a zombie before find", "a zombie before insert");
+    }
+
+    @Test
+    void leaderCrashAtATopicWithOneReplicaIsReportedAsNotTried() {
+        Step toChangelog = new Step(0, Role.PRODUCE, "send to changelog", "changelog", false);
+
+        assertThat(trials(FETCH, SEND, toChangelog, COMMIT))
+                .extracting(Trial::name)
+                .contains("a leader crash after send");
+        assertThat(report().gaps(Gap.Kind.NOT_TRIED))
+                .filteredOn(gap -> gap.why().contains("replicas"))
+                .extracting(Gap::what)
+                .containsExactly("a leader crash after send to changelog");
     }
 
     @Test

@@ -46,6 +46,15 @@ class ReportViewsTest {
     }
 
     @Test
+    void consoleNamesWhatWasNotTried() {
+        Coverage coverage = new Coverage();
+        coverage.notTried("a leader crash after PRODUCE to bills", "needs 2 replicas");
+
+        assertThat(ReportSummary.console("OrdersTest", coverage.report("", 1, 1, List.of())))
+                .contains("Not tried: 1 fault", "a leader crash after PRODUCE to bills: needs 2 replicas");
+    }
+
+    @Test
     void messageKeepsTheCallThatRepeatsATrial() {
         String call = "\n.onlyTrial(\"a kill after request to db (update a set token = b.id)\")\n";
 
