@@ -163,7 +163,7 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
         if (most < 0) {
             throw new IllegalArgumentException("The limit of " + what + " is [" + most + "]; expected 0 or more");
         }
-        actual.require(Capability.REQUEST_FAULTS);
+        require(Capability.REQUEST_FAULTS);
         return check(
                 new Subject<ClientConnections>(
                         "client " + clientId,
@@ -212,7 +212,7 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
      */
     public ClusterAssert isQuiet() {
         isNotNull();
-        actual.require(Capability.REQUEST_FAULTS);
+        require(Capability.REQUEST_FAULTS);
         Subject<Work> subject = new Subject<>(
                 "the cluster",
                 "cluster",

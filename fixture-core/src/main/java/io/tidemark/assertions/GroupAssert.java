@@ -295,7 +295,7 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
     /** Refuses a verdict on records of which Apache Kafka tells nothing until a member has finished or released them. */
     private void requireLocks() {
         isNotNull();
-        actual.cluster().require(Capability.SHARE_LOCKS);
+        require(Capability.SHARE_LOCKS);
     }
 
     /**

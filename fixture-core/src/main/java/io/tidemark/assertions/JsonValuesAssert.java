@@ -204,7 +204,8 @@ public final class JsonValuesAssert {
                                 "\n  ");
     }
 
-    private static List<JsonValue> atLeastOne(@Nullable String @Nullable ... json) {
+    private List<JsonValue> atLeastOne(@Nullable String @Nullable ... json) {
+        topic.onUse.run();
         if (json != null && json.length == 0) {
             throw new IllegalArgumentException(
                     "No JSON is given, so the assertion could not fail; pass at least one value");
@@ -212,7 +213,8 @@ public final class JsonValuesAssert {
         return parsed(json);
     }
 
-    private static List<JsonValue> parsed(@Nullable String @Nullable ... json) {
+    private List<JsonValue> parsed(@Nullable String @Nullable ... json) {
+        topic.onUse.run();
         if (json == null) {
             return List.of(GIVEN_NULL);
         }

@@ -78,7 +78,7 @@ public final class MetricsAssert extends WaitingAssert<MetricsAssert, ClusterMet
     private MetricsAssert check(
             AlertCondition alert, String expression, String expected, Predicate<List<MetricSample>> isMet) {
         isNotNull();
-        actual.cluster().require(Capability.METRICS);
+        require(Capability.METRICS);
         return check(
                 new Subject<>(
                         "the cluster",

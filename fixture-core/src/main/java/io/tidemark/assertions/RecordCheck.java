@@ -137,7 +137,26 @@ final class RecordCheck<K, V> {
         if (mustSettle && heldCount >= 0 && miss == null) {
             work = workOf(topic.handle().cluster());
         }
-        return topic.look(Integer.MAX_VALUE).map(Seen::new);
+        return topic.look(Integer.MAX_VALUE).map(records -> new Seen(worstOutcome(records)));
+    }
+
+    /** Returns an outcome of the open transactions in which the claim does not hold, if there is one. */
+    private TopicRecords worstOutcome(TopicRecords records) {
+        if (records.open().isEmpty()) {
+            return records;
+        }
+        return (claim.isAboutAll() ? records.allOutcomes() : records.extremeOutcomes())
+                .filter(outcome -> !holdsFor(outcome))
+                .findFirst()
+                .orElse(records);
+    }
+
+    private boolean holdsFor(TopicRecords records) {
+        try {
+            return claim.check().apply(reading.read(records)).isEmpty();
+        } catch (Unreadable e) {
+            return false;
+        }
     }
 
     private static List<String> workOf(Cluster cluster) {

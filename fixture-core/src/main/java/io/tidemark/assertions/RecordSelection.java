@@ -4,10 +4,12 @@ import io.tidemark.RunningTests;
 import io.tidemark.TopicHandle;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.ReplicaRecord.Header;
+import io.tidemark.state.TransactionOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -16,27 +18,40 @@ import org.jspecify.annotations.Nullable;
 /**
  * Says which records of a topic an assertion checks.
  *
- * @param readCommitted true for those that a read_committed consumer can read
+ * @param isolation says which records of transactions count
  * @param test the test since whose start they were appended; null for any time
  * @param headers the headers that they must have
  */
-record RecordSelection(boolean readCommitted, RunningTests.@Nullable Test test, List<Header> headers) {
-    static final RecordSelection ALL = new RecordSelection(false, null, List.of());
+record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, List<Header> headers) {
+    static final RecordSelection DEFAULT = new RecordSelection(Isolation.ANY_OUTCOME, null, List.of());
 
     private static final int MAX_OTHER_HEADERS = 5;
 
-    RecordSelection in(boolean committed) {
-        return new RecordSelection(committed, test, headers);
+    /** The views of the records of transactions. */
+    enum Isolation {
+        /** Aborted records do not count, and a claim must hold however the open transactions end. */
+        ANY_OUTCOME,
+        READ_COMMITTED,
+        READ_UNCOMMITTED;
+
+        /** Returns the words that follow a name in a message. */
+        String suffix() {
+            return this == ANY_OUTCOME ? "" : " in " + name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    RecordSelection in(Isolation other) {
+        return new RecordSelection(other, test, headers);
     }
 
     RecordSelection since(RunningTests.Test begun) {
-        return new RecordSelection(readCommitted, begun, headers);
+        return new RecordSelection(isolation, begun, headers);
     }
 
     RecordSelection with(Header header) {
         List<Header> all = new ArrayList<>(headers);
         all.add(header);
-        return new RecordSelection(readCommitted, test, List.copyOf(all));
+        return new RecordSelection(isolation, test, List.copyOf(all));
     }
 
     /** Returns true if it leaves out records that a consumer would read. */
@@ -68,6 +83,7 @@ record RecordSelection(boolean readCommitted, RunningTests.@Nullable Test test, 
         private final Set<List<Header>> otherHeaders = new LinkedHashSet<>();
         private long earlierCount;
         private long otherCount;
+        private long abortedCount;
 
         boolean accepts(ReplicaRecord record, int partition) {
             if (!isLater.getOrDefault(partition, any -> true).test(record)) {
@@ -79,6 +95,10 @@ record RecordSelection(boolean readCommitted, RunningTests.@Nullable Test test, 
                 if (otherHeaders.size() < MAX_OTHER_HEADERS) {
                     otherHeaders.add(record.headers());
                 }
+                return false;
+            }
+            if (isolation == Isolation.ANY_OUTCOME && record.transactionOutcome() == TransactionOutcome.ABORTED) {
+                abortedCount++;
                 return false;
             }
             return true;
@@ -93,6 +113,10 @@ record RecordSelection(boolean readCommitted, RunningTests.@Nullable Test test, 
                             ? ""
                             : "\nLeft out: " + TopicRecords.counted(otherCount) + " with other headers, such as "
                                     + Difference.joined(otherHeaders, " and ") + ".")
+                    + (abortedCount == 0
+                            ? ""
+                            : "\nLeft out: " + TopicRecords.counted(abortedCount)
+                                    + " of aborted transactions. To count them, use readUncommitted().")
                     + (test != null && test.hasCompany()
                             ? "\nOther tests have used this cluster in parallel, and their records count too."
                             : "");

@@ -87,6 +87,7 @@ public final class RecordsAssert<K, V> {
     }
 
     private RecordsAssert<K, V> verify(Claim<K, V> claim) {
+        topic.onUse.run();
         RecordCheck.verify(topic, reading.get(), claim);
         return this;
     }

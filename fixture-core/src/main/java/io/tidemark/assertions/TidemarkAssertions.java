@@ -40,7 +40,7 @@ public final class TidemarkAssertions {
 
     /** Creates assertions on the records and partitions of a topic. */
     public static TopicAssert assertThat(TopicHandle topic) {
-        return new TopicAssert(topic, RecordSelection.ALL, null);
+        return new TopicAssert(topic, RecordSelection.DEFAULT, null);
     }
 
     /** Creates assertions on the leader, ISR, offsets, replicas, producers and open transactions of a partition. */

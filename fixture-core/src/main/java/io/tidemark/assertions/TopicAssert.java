@@ -5,6 +5,7 @@ import io.tidemark.RunningTests;
 import io.tidemark.TopicHandle;
 import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.RecordReading.Part;
+import io.tidemark.assertions.RecordSelection.Isolation;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
@@ -36,9 +37,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assertions on the records of a topic, with keys and values as UTF-8 text. Each one checks what a read_uncommitted
- * consumer can read now from all partitions. After {@link #readCommitted()} each one checks what a read_committed
- * consumer can read. After {@link #eventually()} each one waits until it holds, and fails early if the topic is
+ * Assertions on the records of a topic, with keys and values as UTF-8 text. Each one checks all partitions. Records of
+ * aborted transactions do not count, and an assertion must hold however the open transactions end. {@link #readCommitted()} and
+ * {@link #readUncommitted()} check what such a consumer can read now instead.
+ * After {@link #eventually()} each one waits until it holds, and fails early if the topic is
  * deleted. Too many records do not end the wait, because retention may delete some. For objects and headers, see
  * {@link #records(Class, Class)}; for JSON, {@link #jsonValues()}. A null among the expected values matches a tombstone.
  *
@@ -105,7 +107,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
     @Override
     public TopicAssert whenProcessed(String inputTopic, String... moreTopics) {
         isNotNull();
-        actual.cluster().require(Capability.REQUEST_FAULTS);
+        require(Capability.REQUEST_FAULTS);
         TopicAssert waiting = of(
                 selection,
                 new AwaitedInput(
@@ -175,15 +177,15 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * fails.
      */
     public TopicAssert readCommitted() {
-        return of(selection.in(true));
+        return of(selection.in(Isolation.READ_COMMITTED));
     }
 
     /**
-     * Makes the following assertions check what a read_uncommitted consumer can read, which is the default. With one
+     * Makes the following assertions check what a read_uncommitted consumer can read. With one
      * record, in an open or aborted transaction, {@code readUncommitted().hasRecords(1)} passes.
      */
     public TopicAssert readUncommitted() {
-        return of(selection.in(false));
+        return of(selection.in(Isolation.READ_UNCOMMITTED));
     }
 
     /**
@@ -437,13 +439,15 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * without a key are ignored.
      */
     public TopicAssert hasEachKeyInOnePartition() {
-        isNotNull();
-        return check(
-                subject(() -> look(Integer.MAX_VALUE)),
-                new Expectation<>("partitions of each key", "one for each", records -> {
+        return checkRecords(
+                "partitions of each key",
+                "one for each",
+                records -> {
                     List<String> spread = records.keysInSeveralPartitions();
-                    return spread.isEmpty() ? new Met() : new NotYet(Difference.joined(spread, "; "));
-                }));
+                    return spread.isEmpty() ? null : Difference.joined(spread, "; ");
+                },
+                records -> List.of(),
+                records -> null);
     }
 
     private static SortedMap<String, List<String>> byKey(List<ReplicaRecord> records, GivenValues given) {
@@ -481,7 +485,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
             Function<TopicRecords, @Nullable Mismatch> mismatch) {
         isNotNull();
         return check(
-                subject(() -> look(mostKept)),
+                subject(() -> look(mostKept).map(records -> worstOutcome(records, check))),
                 new Expectation<>(
                         qualified(what),
                         expected,
@@ -493,8 +497,15 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
                         mismatch));
     }
 
+    /** Returns an outcome of the open transactions that fails the check, if there is one. */
+    private static TopicRecords worstOutcome(TopicRecords records, Function<TopicRecords, @Nullable String> check) {
+        return records.extremeOutcomes()
+                .reduce((aborted, committed) -> check.apply(aborted) == null ? committed : aborted)
+                .orElseThrow();
+    }
+
     String qualified(String what) {
-        return what + (selection.readCommitted() ? " in read_committed" : "");
+        return what + selection.isolation().suffix();
     }
 
     TopicHandle handle() {

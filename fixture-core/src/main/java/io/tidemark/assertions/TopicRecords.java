@@ -1,17 +1,23 @@
 package io.tidemark.assertions;
 
 import io.tidemark.TopicHandle;
+import io.tidemark.assertions.RecordSelection.Isolation;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
+import io.tidemark.state.TransactionOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The records of a topic, read from the leaders of its partitions.
@@ -21,6 +27,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param partitions the state of all partitions, at least one
  * @param byPartition the records of each partition, in order
  * @param count the number of records, including those that were not kept
+ * @param open how many of these records belong to open transactions, by producer id; empty if their outcome does not matter
  * @param remarks the sentences about the records that were not selected
  */
 record TopicRecords(
@@ -29,9 +36,13 @@ record TopicRecords(
         List<PartitionState> partitions,
         SortedMap<Integer, List<ReplicaRecord>> byPartition,
         long count,
+        SortedMap<Long, Long> open,
         String remarks)
         implements TopicAssert.OfTopic {
     static final int MOST_SHOWN = 20;
+
+    /** Limits the open transactions of which {@link #allOutcomes} returns each combination. */
+    private static final int MAX_COMBINED = 10;
 
     /**
      * Counts the records of all partitions, and keeps the first {@code mostKept} of them.
@@ -43,14 +54,79 @@ record TopicRecords(
         RecordSelection.Filter filter = selection.filterOf(topic);
         AtomicLong count = new AtomicLong();
         SortedMap<Integer, List<ReplicaRecord>> byPartition = new TreeMap<>();
-        List<PartitionState> partitions = topic.forEachRecord(selection.readCommitted(), (record, partition) -> {
-            if (filter.accepts(record, partition) && count.incrementAndGet() <= mostKept) {
-                byPartition
-                        .computeIfAbsent(partition, first -> new ArrayList<>())
-                        .add(record);
-            }
-        });
-        return new TopicRecords(topic.name(), selection, partitions, byPartition, count.get(), filter.remarks());
+        SortedMap<Long, Long> open = new TreeMap<>();
+        Isolation isolation = selection.isolation();
+        List<PartitionState> partitions =
+                topic.forEachRecord(isolation == Isolation.READ_COMMITTED, (record, partition) -> {
+                    if (!filter.accepts(record, partition)) {
+                        return;
+                    }
+                    if (isolation == Isolation.ANY_OUTCOME && record.transactionOutcome() == TransactionOutcome.OPEN) {
+                        open.merge(record.producerId(), 1L, Long::sum);
+                    }
+                    if (count.incrementAndGet() <= mostKept) {
+                        byPartition
+                                .computeIfAbsent(partition, first -> new ArrayList<>())
+                                .add(record);
+                    }
+                });
+        return new TopicRecords(topic.name(), selection, partitions, byPartition, count.get(), open, filter.remarks());
+    }
+
+    /**
+     * Returns the records if all open transactions are aborted, and if all are committed. These two decide a claim that some records
+     * are there, that others are not, or both.
+     */
+    Stream<TopicRecords> extremeOutcomes() {
+        return open.isEmpty()
+                ? Stream.of(this)
+                : Stream.of(Set.<Long>of(), open.keySet()).map(this::committing);
+    }
+
+    /**
+     * Returns the records for each way in which the open transactions can end, the extremes first.
+     *
+     * @throws IllegalStateException if there are too many ways
+     */
+    Stream<TopicRecords> allOutcomes() {
+        List<Long> producers = List.copyOf(open.keySet());
+        if (producers.size() > MAX_COMBINED) {
+            throw new IllegalStateException(producers.size() + " transactions are open in " + name
+                    + ", which can end in too many ways to check each. Wait for their end, or use readCommitted()");
+        }
+        Stream<TopicRecords> mixed = IntStream.range(1, (1 << producers.size()) - 1)
+                .mapToObj(bits -> committing(IntStream.range(0, producers.size())
+                        .filter(index -> (bits >> index & 1) == 1)
+                        .mapToObj(producers::get)
+                        .collect(Collectors.toCollection(TreeSet::new))));
+        return Stream.concat(extremeOutcomes(), mixed);
+    }
+
+    /** Returns the records that remain if these producers commit their open transactions, and the others abort theirs. */
+    private TopicRecords committing(Set<Long> producerIds) {
+        SortedMap<Integer, List<ReplicaRecord>> kept = new TreeMap<>(byPartition);
+        kept.replaceAll((partition, records) -> records.stream()
+                .filter(record -> record.transactionOutcome() != TransactionOutcome.OPEN
+                        || producerIds.contains(record.producerId()))
+                .toList());
+        long openCount = open.values().stream().mapToLong(Long::longValue).sum();
+        long committedCount =
+                producerIds.stream().mapToLong(id -> open.getOrDefault(id, 0L)).sum();
+        String outcome = producerIds.isEmpty()
+                ? "they are aborted"
+                : producerIds.size() == open.size()
+                        ? "they are committed"
+                        : "only those of the producer ids " + producerIds + " are committed";
+        return new TopicRecords(
+                name,
+                selection,
+                partitions,
+                kept,
+                count - openCount + committedCount,
+                new TreeMap<>(),
+                remarks + "\nOpen transactions have " + counted(openCount) + " here, and this is the topic if "
+                        + outcome
+                        + ". An assertion must hold however they end. To count their records now, use readUncommitted(); to leave them out, readCommitted().");
     }
 
     static String counted(long count) {
@@ -68,7 +144,7 @@ record TopicRecords(
         kept.replaceAll((partition, records) -> records.stream()
                 .filter(record -> Objects.equals(RecordText.exactKey(record), key))
                 .toList());
-        return new TopicRecords(name, selection, partitions, kept, count, remarks);
+        return new TopicRecords(name, selection, partitions, kept, count, open, remarks);
     }
 
     /**
@@ -99,8 +175,8 @@ record TopicRecords(
     }
 
     String text(boolean withHeaders) {
-        StringBuilder text = new StringBuilder("topic " + name + " in "
-                + (selection.readCommitted() ? "read_committed" : "read_uncommitted") + ": " + counted(count));
+        StringBuilder text =
+                new StringBuilder("topic " + name + selection.isolation().suffix() + ": " + counted(count));
         int shown = 0;
         for (PartitionState state : partitions) {
             text.append("\n  ").append(state.name());

@@ -3,8 +3,10 @@ package io.tidemark.assertions;
 import io.tidemark.Cluster;
 import io.tidemark.UnusedWaits;
 import io.tidemark.account.Mismatch;
+import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.diagnosis.FailedAssertions;
+import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.state.RecordText;
 import java.time.Duration;
@@ -35,7 +37,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
     private final @Nullable Patience patience;
     private boolean hasChecked;
 
-    /** Withdraws the warning about the last wait of this chain. */
+    /** Withdraws the mistake that no assertion has followed the last wait of this chain. */
     Runnable onUse = () -> {};
 
     WaitingAssert(T actual, Class<A> type, @Nullable Patience patience) {
@@ -57,6 +59,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
     @Override
     public A eventually(Duration timeout) {
         if (patience instanceof Throughout && !hasChecked) {
+            onUse.run();
             throw new IllegalStateException(
                     "No assertion stands between throughout(...) and eventually(), so nothing would"
                             + " be checked for that time. Write for example eventually().hasLeader(1).throughout(time).hasLeader(1)");
@@ -105,7 +108,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
         return expectingUseOf(waiting, method);
     }
 
-    /** Returns the next link of the chain, and causes a warning unless an assertion follows it. */
+    /** Returns the next link of the chain, and fails the test at its end unless an assertion follows it. */
     A expectingUseOf(A next, String method) {
         onUse.run();
         next.onUse = UnusedWaits.note(cluster(), method, WaitingAssert.class);
@@ -170,9 +173,20 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
      * Throws an exception if Kafka does not have the given name: the assertion could never hold, which is a mistake in
      * the test.
      */
-    static void requireKnown(String what, String given, List<String> known) {
+    void requireKnown(String what, String given, List<String> known) {
         if (!known.contains(given)) {
+            onUse.run();
             throw new IllegalArgumentException("There is no " + what + " [" + given + "]; Kafka has " + known);
+        }
+    }
+
+    /** Throws an exception if the backend lacks a feature. The refused call is then the mistake, and not the wait before it. */
+    void require(Capability capability) {
+        try {
+            cluster().require(capability);
+        } catch (UnsupportedByBackendException refusal) {
+            onUse.run();
+            throw refusal;
         }
     }
 }

@@ -136,7 +136,7 @@ class GroupAndTopicAssertIT {
                         but it was:
                           [placed, paid]
 
-                        topic %s in read_uncommitted: 3 records
+                        topic %s: 3 records
                           %s-0, high watermark 2, last stable offset 2
                             0 (epoch 0) order-3=placed
                             1 (epoch 0) order-3=paid

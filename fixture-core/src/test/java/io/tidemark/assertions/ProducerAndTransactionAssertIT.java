@@ -88,6 +88,7 @@ class ProducerAndTransactionAssertIT {
                 .eventually()
                 .hasHighWatermark(2);
         assertThat(cluster.topic(partition.topic()))
+                .readUncommitted()
                 .hasRecords(2)
                 .readCommitted()
                 .hasRecords(0)
@@ -111,6 +112,7 @@ class ProducerAndTransactionAssertIT {
                 .isNotHanging();
         assertThat(partition).eventually().hasNoOpenTransactions().hasLastStableOffset(3);
         assertThat(cluster.topic(partition.topic()))
+                .readUncommitted()
                 .hasRecords(2)
                 .readCommitted()
                 .hasRecords(0);

@@ -89,7 +89,7 @@ class RecordStoriesIT {
         shop.beginTransaction();
         send(shop, "order-1");
         shop.commitTransaction();
-        assertThatThrownBy(orders::hasNoDuplicateValues)
+        assertThatThrownBy(orders.readUncommitted()::hasNoDuplicateValues)
                 .hasMessageContaining("order-1 at orders-0 offset 0 belongs to an aborted transaction");
     }
 

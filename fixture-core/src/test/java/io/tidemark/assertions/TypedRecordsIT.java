@@ -373,7 +373,7 @@ class TypedRecordsIT {
             List<String> messages = new ArrayList<>();
             try (Cluster own = Cluster.builder().topic("bills").start()) {
                 own.transactions().open("billing", own.partition("bills", 0), "{\"a\":1}");
-                TopicAssert bills = assertThat(own.topic("bills"));
+                TopicAssert bills = assertThat(own.topic("bills")).readUncommitted();
                 bills.jsonValues().contains("{\"a\":1.0}");
                 bills.records(byte[].class, String.class).satisfy(all -> all.hasSize(1));
                 for (Class<?> type : List.of(Map.class, Long.class)) {

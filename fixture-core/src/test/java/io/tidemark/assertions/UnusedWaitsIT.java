@@ -26,17 +26,17 @@ class UnusedWaitsIT {
     }
 
     @Test
-    void waitWithoutAnAssertionCausesAWarningWithItsLine() throws Exception {
+    void waitWithoutAnAssertionFailsTheTestWithItsLine() {
         int line = new Throwable().getStackTrace()[0].getLineNumber();
-        try (AutoCloseable test = RunningTests.of(cluster).begin("forgets")) {
-            assertThat(bills).eventually();
-            assertThat(bills).eventually().exists().throughout(SHORT);
-            assertThat(bills).eventually().whenProcessed("orders");
-            assertThat(bills).whenProcessed("orders").byGroups("billing");
-            assertThat(bills).eventually().readCommitted().jsonValues();
-            assertThat(bills).eventually().asString().isEqualTo("bills");
-        }
+        AutoCloseable test = RunningTests.of(cluster).begin("forgets");
+        assertThat(bills).eventually();
+        assertThat(bills).eventually().exists().throughout(SHORT);
+        assertThat(bills).eventually().whenProcessed("orders");
+        assertThat(bills).whenProcessed("orders").byGroups("billing");
+        assertThat(bills).eventually().readCommitted().jsonValues();
+        assertThat(bills).eventually().asString().isEqualTo("bills");
 
+        assertThatThrownBy(test::close).isInstanceOf(AssertionError.class).hasMessageContaining("checked anything");
         assertThat(warnings())
                 .map(place -> place.replaceFirst(" at .*UnusedWaitsIT.java:(\\d+).", " $1"))
                 .containsExactly(
@@ -49,7 +49,7 @@ class UnusedWaitsIT {
     }
 
     @Test
-    void waitThatIsUsedLaterOrFailsCausesNoWarning() throws Exception {
+    void waitThatIsUsedLaterOrFailsIsNoMistake() throws Exception {
         try (AutoCloseable test = RunningTests.of(cluster).begin("uses")) {
             TopicAssert kept = assertThat(bills).eventually();
             assertThat(bills).throughout(SHORT).jsonValues().doesNotContain("{}");
@@ -67,14 +67,13 @@ class UnusedWaitsIT {
     }
 
     @Test
-    void waitOutsideOfATestCausesItsWarningWhenTheClusterCloses() throws Exception {
+    void waitOutsideOfATestFailsTheCloseOfTheCluster() throws Exception {
         assertThat(cluster).eventually();
         RunningTests.of(cluster).begin("other").close();
         assertThat(warnings()).isEmpty();
 
-        cluster.close();
-
-        assertThat(warnings()).anyMatch(place -> place.startsWith("eventually() at"));
+        assertThatThrownBy(cluster::close).isInstanceOf(AssertionError.class).hasMessageContaining("eventually() at");
+        assertThat(cluster.isClosed()).isTrue();
     }
 
     private List<String> warnings() {

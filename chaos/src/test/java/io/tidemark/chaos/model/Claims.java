@@ -139,6 +139,12 @@ final class Claims {
         return about("assertThat(cluster.topic('" + name + "'))", () -> assertThat(trial.cluster.topic(name)));
     }
 
+    About<TopicAssert> readUncommitted() {
+        return about(
+                "assertThat(cluster.topic('orders')).readUncommitted()",
+                () -> assertThat(trial.cluster.topic("orders")).readUncommitted());
+    }
+
     About<TopicAssert> readCommitted() {
         return about(
                 "assertThat(cluster.topic('orders')).readCommitted()",

@@ -30,12 +30,13 @@ final class RecordChecks {
         Model model = trial.model;
         ModelRecords records = model.records;
         Claims claims = new Claims(trial);
-        absence(claims.topic("orders"), records.visible(false));
+        absence(claims.readUncommitted(), records.visible(false));
         if (model.serves() && records.doubtful.isEmpty()) {
-            content(claims.topic("orders"), records.visible(false));
+            content(claims.readUncommitted(), records.visible(false));
             if (records.transactions.isEmpty() || (model.coordinates() && records.knowsOutcomes())) {
                 absence(claims.readCommitted(), records.visible(true));
                 content(claims.readCommitted(), records.visible(true));
+                anyOutcome(claims.topic("orders"), records.visible(false));
                 for (int partition = 0; partition < trial.shape.partitions(); partition++) {
                     offsets(claims.partition(partition), records.of(partition));
                 }
@@ -91,6 +92,21 @@ final class RecordChecks {
                         .collect(joining(", "));
                 topic.passesIf(isAll, "hasValuesByKey(Map.of(" + pairs + "))", it -> it.hasValuesByKey(byKey));
             }
+        }
+    }
+
+    /** By default, aborted records do not count, and no count is right while a transaction is open. */
+    private static void anyOutcome(Claims.Statements<TopicAssert> topic, List<Written> all) {
+        List<Written> possible =
+                all.stream().filter(written -> !written.is(Outcome.ABORTED)).toList();
+        int certain = (int)
+                possible.stream().filter(written -> !written.is(Outcome.OPEN)).count();
+        absence(topic, possible);
+        for (int count : List.of(certain, possible.size(), all.size())) {
+            topic.passesIf(
+                    count == certain && count == possible.size(),
+                    "hasRecords(" + count + ")",
+                    it -> it.hasRecords(count));
         }
     }
 
