@@ -212,7 +212,11 @@ public final class ClusterNode {
      * }</pre>
      */
     public void killSilently() {
-        node.killSilently();
+        node.killSilently(null);
+    }
+
+    void releaseSession() {
+        node.releaseSession();
     }
 
     /**

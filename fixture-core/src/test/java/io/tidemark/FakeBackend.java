@@ -145,7 +145,7 @@ final class FakeBackend implements Backend {
 
         @Override
         public CompletableFuture<NodeReport> report() {
-            MetadataReport metadata = new MetadataReport(7, brokers(), new TreeMap<>(), Map.of());
+            MetadataReport metadata = new MetadataReport(7, brokers(), Map.of(), new TreeMap<>(), Map.of());
             afterLook.accept(id);
             return CompletableFuture.completedFuture(new NodeReport(id, metadata, Map.of(), -1));
         }

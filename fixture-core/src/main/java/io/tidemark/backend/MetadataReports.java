@@ -37,10 +37,12 @@ public final class MetadataReports {
                 .brokers()
                 .keySet()
                 .forEach(id -> brokers.put(id, image.cluster().isActive(id)));
+        Map<Integer, Long> epochs = new HashMap<>();
+        image.cluster().brokers().forEach((id, broker) -> epochs.put(id, broker.epoch()));
         Map<Resource, SortedMap<String, String>> configs = new HashMap<>();
         image.configs()
                 .forEach((resource, values) -> configs.put(new Resource(resource.type(), resource.name()), values));
-        MetadataReport report = new MetadataReport(image.lastOffset(), brokers, topics(image, before), configs);
+        MetadataReport report = new MetadataReport(image.lastOffset(), brokers, epochs, topics(image, before), configs);
         last = new Converted(image, report);
         return report;
     }

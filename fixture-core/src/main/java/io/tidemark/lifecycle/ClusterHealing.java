@@ -244,6 +244,7 @@ public final class ClusterHealing {
 
     /** Brings nodes back, and makes sure that the faults that have ended get no broker fenced afterwards. */
     private void recover(Collection<Node> healed, boolean awaitsReplicas, long timeoutMs, Consumer<Node> listener) {
+        healed.forEach(Node::releaseSession);
         Obstacles obstacles = control.obstacles();
         Recovery recovery = new Recovery(nodes, obstacles, healed, listener);
         List<String> missing = recovery.run(awaitsReplicas, timeoutMs);

@@ -86,6 +86,7 @@ public final class Node {
     private volatile @Nullable Runnable hostReturn;
 
     private volatile @Nullable Thread endedBy;
+    private volatile @Nullable SessionKeeper sessionKeeper;
 
     /** The last run that was asked to shut down. It drops its requests before its state changes. */
     private volatile @Nullable BackendNode stopping;
@@ -381,16 +382,39 @@ public final class Node {
         control.reportCrash(id);
     }
 
-    /** Kills the node at once. The controllers only notice when its session expires. */
-    public synchronized void killSilently() {
+    /**
+     * Kills the node at once. The controllers only notice when its session expires.
+     *
+     * @param keeper makes the session last longer; null for none
+     */
+    public synchronized void killSilently(@Nullable SessionKeeper keeper) {
+        requireCanKill();
+        if (keeper != null) {
+            // First, because the end of a node may take longer than its session.
+            releaseSession();
+            sessionKeeper = keeper;
+            keeper.start();
+        }
         end("killed silently");
     }
 
-    private void end(String how) {
+    /** Lets the session of a silently killed broker expire. It takes no lock, because a restart holds that while it waits for the expiry. */
+    public void releaseSession() {
+        SessionKeeper keeper = sessionKeeper;
+        if (keeper != null) {
+            keeper.close();
+        }
+    }
+
+    private void requireCanKill() {
         require(Capability.KILL);
         if (!state().isUp()) {
             throw refused("kill", "restart it first");
         }
+    }
+
+    private void end(String how) {
+        requireCanKill();
         endedBy = Thread.currentThread();
         leaveFor(NodeState.KILLED);
         current.kill();
@@ -715,6 +739,7 @@ public final class Node {
 
     /** Ends the node when the cluster is closed: cleanly if the files are kept, otherwise as fast as possible. */
     public synchronized void close(boolean inGoodOrder) {
+        releaseSession();
         endVanishedRun();
         if (state == NodeState.KILLED || state == NodeState.STOPPED) {
             return;

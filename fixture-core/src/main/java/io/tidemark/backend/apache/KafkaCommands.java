@@ -14,6 +14,7 @@ import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.control.NodeFaults;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.message.BrokerHeartbeatRequest;
 import io.tidemark.broker.types.Metric;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TopicPartition;
@@ -116,7 +117,7 @@ final class KafkaCommands implements ControlledNode, Closeable {
     /** Sends the request to the broker, or to the controller if the node is no broker. */
     @Override
     public CompletableFuture<ApiMessage> call(ApiMessage request) {
-        NodeClient client = broker == null ? controller : broker;
+        NodeClient client = broker == null || request instanceof BrokerHeartbeatRequest ? controller : broker;
         return client == null
                 ? CompletableFuture.failedFuture(new IllegalStateException("Node " + nodeId + " has no role"))
                 : answer(() -> client.ask(request));

@@ -30,7 +30,7 @@ final class ToldMetadata {
         broker.ask(new MetadataRequest(), MetadataResponse.class)
                 .brokers()
                 .forEach(active -> brokers.put(active.nodeId(), true));
-        return new MetadataReport(lastOffset, brokers, topics(broker), Map.of());
+        return new MetadataReport(lastOffset, brokers, Map.of(), topics(broker), Map.of());
     }
 
     /** Reads all topics, of which each answer contains a limited number of partitions. */

@@ -13,20 +13,23 @@ import org.jspecify.annotations.Nullable;
  *
  * @param lastOffset the offset of the last record of the metadata log that it contains, or -1
  * @param brokers for each registered broker, by id, whether it is active: neither fenced nor shutting down
+ * @param brokerEpochs the epoch of each registration, by broker id; empty for a cluster that already ran
  * @param topics the topics by name
  * @param configs the configs that are set, for each resource that has any
  */
 public record MetadataReport(
         long lastOffset,
         SortedMap<Integer, Boolean> brokers,
+        Map<Integer, Long> brokerEpochs,
         SortedMap<String, Topic> topics,
         Map<Resource, SortedMap<String, String>> configs) {
     /** The metadata of a node that has not read any yet. */
     public static final MetadataReport EMPTY =
-            new MetadataReport(-1, Collections.emptySortedMap(), Collections.emptySortedMap(), Map.of());
+            new MetadataReport(-1, Collections.emptySortedMap(), Map.of(), Collections.emptySortedMap(), Map.of());
 
     public MetadataReport {
         brokers = Collections.unmodifiableSortedMap(brokers);
+        brokerEpochs = Collections.unmodifiableSortedMap(new TreeMap<>(brokerEpochs));
         topics = Collections.unmodifiableSortedMap(topics);
         configs = Collections.unmodifiableMap(configs);
     }

@@ -61,6 +61,7 @@ final class ReportEncoding {
             in -> new Resource(in.readByte("resource type"), TEXT.read(in)));
 
     private static final Encoding<SortedMap<Integer, Boolean>> BROKERS = sortedMapOf(INT, BOOLEAN);
+    private static final Encoding<Map<Integer, Long>> EPOCHS = mapOf(INT, LONG);
     private static final Encoding<SortedMap<String, Topic>> TOPICS = sortedMapOf(TEXT, TOPIC);
     private static final Encoding<Map<Resource, SortedMap<String, String>>> CONFIGS =
             mapOf(RESOURCE, sortedMapOf(TEXT, TEXT));
@@ -69,10 +70,12 @@ final class ReportEncoding {
             (out, metadata) -> {
                 out.writeLong(metadata.lastOffset());
                 BROKERS.write(out, metadata.brokers());
+                EPOCHS.write(out, metadata.brokerEpochs());
                 TOPICS.write(out, metadata.topics());
                 CONFIGS.write(out, metadata.configs());
             },
-            in -> new MetadataReport(LONG.read(in), BROKERS.read(in), TOPICS.read(in), CONFIGS.read(in)));
+            in -> new MetadataReport(
+                    LONG.read(in), BROKERS.read(in), EPOCHS.read(in), TOPICS.read(in), CONFIGS.read(in)));
 
     private static final Encoding<Map<Integer, Long>> OFFSETS = mapOf(INT, LONG);
 

@@ -215,6 +215,7 @@ class WireEncodingTest {
         MetadataReport metadata = new MetadataReport(
                 99,
                 new TreeMap<>(Map.of(1, true, 2, false)),
+                Map.of(1, 11L, 2, 12L),
                 new TreeMap<>(Map.of("orders", topic)),
                 Map.of(
                         new MetadataReport.Resource(MetadataReport.Resource.TOPIC, "orders"),
