@@ -13,7 +13,7 @@ final class FaultWords {
     static final String BETWEEN_RECORDS = "a kill between two records";
     private static final String FAILED_DEAD_LETTER = "a failed dead letter after errors of";
 
-    /** What follows "if" in a sentence, by the released name of each fault. */
+    /** What follows "if" in a sentence, by the full name of each fault. */
     private static final Map<String, String> CLAUSES = Map.ofEntries(
             entry("a kill after", "the application crashes after its <step>"),
             entry("a kill before", "the application crashes before its <step>"),
@@ -54,7 +54,7 @@ final class FaultWords {
         };
     }
 
-    private static String releasedWords(Trial trial) {
+    private static String fullWords(Trial trial) {
         return trial.name().equals(BETWEEN_RECORDS)
                 ? BETWEEN_RECORDS
                 : trial.fault().words();
@@ -66,7 +66,7 @@ final class FaultWords {
     }
 
     private static String wordsOf(Trial trial) {
-        return releasedWords(trial).replaceFirst("^an? ", "").replaceFirst("^kill", "crash");
+        return fullWords(trial).replaceFirst("^an? ", "").replaceFirst("^kill", "crash");
     }
 
     /** Returns for example {@code crash after COMMIT}. */
@@ -76,7 +76,7 @@ final class FaultWords {
 
     /** Returns for example {@code the application crashes after its COMMIT}. */
     static String clauseOf(Trial trial, StepNames steps) {
-        return CLAUSES.getOrDefault(releasedWords(trial), "there is " + releasedWords(trial) + " <step>")
+        return CLAUSES.getOrDefault(fullWords(trial), "there is " + fullWords(trial) + " <step>")
                 .replace("<step>", steps.of(trial.step()));
     }
 }

@@ -3,7 +3,6 @@ package io.tidemark.chaos.replay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.ClusterService;
-import io.tidemark.chaos.engine.content.BinaryFields;
 import io.tidemark.chaos.engine.content.BinaryValues;
 import io.tidemark.chaos.engine.content.DeadLetterForms;
 import io.tidemark.chaos.engine.content.RecordFields;
@@ -244,7 +243,7 @@ final class OutcomeReader {
         return bodies.stream()
                 .map(body -> {
                     Map<String, List<String>> fields = new TreeMap<>(
-                            body.length > 0 ? BinaryFields.of("body", body, BinaryValues::ofMessage) : Map.of());
+                            body.length > 0 ? Fields.whole("body", BinaryValues.ofMessage(body)) : Map.of());
                     fields.put("path", List.of(target[0]));
                     fields.putAll(Fields.whole("query", target.length > 1 ? target[1].getBytes(UTF_8) : null));
                     http.headers().stream()

@@ -59,8 +59,9 @@ public final class RecordFields {
             byte[] content = RecordDecoding.ofRegistry(bytes, decoded);
             numberIn(content)
                     .<Map<String, List<String>>>map(number -> Map.of(path, List.of(number)))
-                    .orElseGet(() -> BinaryFields.of(
-                            path, content, path.equals("value") ? BinaryValues::ofMessage : BinaryValues::ofCell))
+                    .orElseGet(() -> Fields.whole(
+                            path,
+                            path.equals("value") ? BinaryValues.ofMessage(content) : BinaryValues.ofCell(content)))
                     .forEach((part, values) -> fields.merge(
                             part, values, (earlier, later) -> Stream.concat(earlier.stream(), later.stream())
                                     .toList()));

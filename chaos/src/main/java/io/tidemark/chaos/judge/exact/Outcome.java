@@ -3,7 +3,6 @@ package io.tidemark.chaos.judge.exact;
 import io.tidemark.chaos.judge.effects.Effect;
 import io.tidemark.chaos.judge.effects.Place;
 import java.time.Instant;
-import java.util.AbstractList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,8 +16,26 @@ import org.jspecify.annotations.Nullable;
  *     table count as {@linkplain Place#generated generated}. A topic that the application reads has the trait {@code READ_BACK}
  * @param requests the answered HTTP requests, in their order
  * @param unseen why something could not be read or disturbed
+ * @param messages how often each kind of write was sent that leaves nothing to read, such as {@code PUBLISH}; 0 if that is unknown
+ * @param start when the run began; equal to the end if that is unknown. {@link #equals} ignores this and the later components
+ * @param end when this outcome was read
+ * @param input the records of the input; none if they are unknown
+ * @param hasSoughtBack whether a consumer is known to have fetched a record again
  */
-public record Outcome(List<Place> places, List<Request> requests, DeadLetters deadLetters, Map<Target, String> unseen) {
+public record Outcome(
+        List<Place> places,
+        List<Request> requests,
+        DeadLetters deadLetters,
+        Map<Target, String> unseen,
+        Map<Target, Long> messages,
+        Instant start,
+        Instant end,
+        List<Effect> input,
+        boolean hasSoughtBack) {
+    public Outcome(List<Place> places, List<Request> requests, DeadLetters deadLetters, Map<Target, String> unseen) {
+        this(places, requests, deadLetters, unseen, Map.of(), Instant.EPOCH, Instant.EPOCH);
+    }
+
     public Outcome(
             List<Place> places,
             List<Request> requests,
@@ -27,73 +44,12 @@ public record Outcome(List<Place> places, List<Request> requests, DeadLetters de
             Map<Target, Long> messages,
             Instant start,
             Instant end) {
-        this(new Reading(places, messages, start, end, List.of(), false), requests, deadLetters, unseen);
-    }
-
-    /** The places, with what else their reading knows. A further component would break the record patterns in users' programs. */
-    private static final class Reading extends AbstractList<Place> {
-        final List<Place> places;
-        final Map<Target, Long> messages;
-        final Instant start;
-        final Instant end;
-        final List<Effect> input;
-        final boolean hasSoughtBack;
-
-        Reading(
-                List<Place> places,
-                Map<Target, Long> messages,
-                Instant start,
-                Instant end,
-                List<Effect> input,
-                boolean hasSoughtBack) {
-            this.places = places;
-            this.messages = messages;
-            this.start = start;
-            this.end = end;
-            this.input = input;
-            this.hasSoughtBack = hasSoughtBack;
-        }
-
-        @Override
-        public Place get(int index) {
-            return places.get(index);
-        }
-
-        @Override
-        public int size() {
-            return places.size();
-        }
-    }
-
-    /** Returns how often each kind of write was sent that leaves nothing to read, such as {@code PUBLISH}; 0 if that is unknown. */
-    public Map<Target, Long> messages() {
-        return places instanceof Reading reading ? reading.messages : Map.of();
-    }
-
-    /** Returns when the run began; equal to the end if that is unknown. {@link #equals} ignores both. */
-    public Instant start() {
-        return places instanceof Reading reading ? reading.start : Instant.EPOCH;
-    }
-
-    /** Returns when this outcome was read. */
-    public Instant end() {
-        return places instanceof Reading reading ? reading.end : Instant.EPOCH;
-    }
-
-    /** Returns the records of the input; none if they are unknown. {@link #equals} ignores them. */
-    public List<Effect> input() {
-        return places instanceof Reading reading ? reading.input : List.of();
-    }
-
-    /** Returns true if a consumer is known to have fetched a record again. {@link #equals} ignores that. */
-    public boolean hasSoughtBack() {
-        return places instanceof Reading reading && reading.hasSoughtBack;
+        this(places, requests, deadLetters, unseen, messages, start, end, List.of(), false);
     }
 
     /** Returns this outcome with what is known of its input. */
     public Outcome withInput(List<Effect> input, boolean hasSoughtBack) {
-        return new Outcome(
-                new Reading(places, messages(), start(), end(), input, hasSoughtBack), requests, deadLetters, unseen);
+        return new Outcome(places, requests, deadLetters, unseen, messages, start, end, input, hasSoughtBack);
     }
 
     /**
@@ -133,14 +89,14 @@ public record Outcome(List<Place> places, List<Request> requests, DeadLetters de
 
     /** Returns it as the test's own run would show it. */
     public Outcome withoutRequests() {
-        return new Outcome(places, List.of(), deadLetters, unseen);
+        return new Outcome(places, List.of(), deadLetters, unseen, messages, start, end, input, hasSoughtBack);
     }
 
     /** Returns this outcome with one more thing that could not be seen. */
     public Outcome withUnseen(Target target, String why) {
         Map<Target, String> all = new TreeMap<>(unseen);
         all.put(target, why);
-        return new Outcome(places, requests, deadLetters, all);
+        return new Outcome(places, requests, deadLetters, all, messages, start, end, input, hasSoughtBack);
     }
 
     @Override
@@ -154,6 +110,6 @@ public record Outcome(List<Place> places, List<Request> requests, DeadLetters de
     }
 
     private List<Object> content() {
-        return List.of(places, requests, deadLetters, unseen, messages());
+        return List.of(places, requests, deadLetters, unseen, messages);
     }
 }
