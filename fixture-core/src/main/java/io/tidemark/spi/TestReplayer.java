@@ -18,7 +18,7 @@ import javax.sql.DataSource;
  * <pre>{@code
  * try (TestReplayer.Recording recording = replayer.record(test)) {
  *     method.invoke(instance);
- *     recording.replay();
+ *     recording.replay(Set.of(FaultKind.CRASH), true);
  * }
  * }</pre>
  *
@@ -32,7 +32,7 @@ public interface TestReplayer extends AutoCloseable {
     Recording record(Test test);
 
     /** Adds a sentence about tests that cannot be recorded to the files of the report. */
-    default void remark(String sentence) {}
+    void remark(String sentence);
 
     /** Publishes the report of the run. */
     @Override
@@ -40,26 +40,17 @@ public interface TestReplayer extends AutoCloseable {
 
     /** One test from its start. */
     interface Recording extends AutoCloseable {
+        /** Returns false if no client has written to the first cluster of the test since the recording began. */
+        boolean hasWrites();
+
         /**
          * Replays a test that has passed.
          *
-         * @throws AssertionError if it has demands, and they are not met
-         */
-        void replay();
-
-        /**
-         * Replays a test that has passed, and judges only some kinds of faults.
-         *
+         * @param kinds the kinds of faults that the test guards against
          * @param isStrict whether a doubt counts as a finding
          * @throws AssertionError if it has demands, and the replays do not show that they are met
          */
-        default void replay(Set<FaultKind> kinds, boolean isStrict) {
-            if (isStrict || kinds.size() < FaultKind.values().length) {
-                throw new UnsupportedOperationException(getClass().getName()
-                        + " knows neither strict nor faults. Use the same version of all artifacts of Tidemark");
-            }
-            replay();
-        }
+        void replay(Set<FaultKind> kinds, boolean isStrict);
 
         @Override
         void close();

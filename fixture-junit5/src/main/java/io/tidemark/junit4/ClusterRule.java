@@ -3,6 +3,7 @@ package io.tidemark.junit4;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.junit5.manners.UnreplayedAnnotation;
 import io.tidemark.settings.BackendType;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -108,6 +109,8 @@ public final class ClusterRule implements TestRule {
     }
 
     private void run(Statement base, Description description) throws Throwable {
+        UnreplayedAnnotation.refuse(description.getTestClass(), description.getAnnotations());
+        description.getChildren().forEach(test -> UnreplayedAnnotation.refuse(null, test.getAnnotations()));
         RuleScope around = ofThread.get();
         RuleScope scope = begin(description);
         ofThread.set(scope);

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.Cluster;
 import io.tidemark.junit5.frameworks.SpringContexts;
 import io.tidemark.junit5.manners.ExportedParameters;
 import io.tidemark.junit5.report.FailureEvidence;
@@ -9,6 +10,7 @@ import io.tidemark.spi.InjectionPoint;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -364,6 +366,13 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
                                 text -> resolved(text, context),
                                 () -> injection(context).applicationSerdes(context)),
                         TestScope.class);
+    }
+
+    /** Returns the clusters in reach of a test; none if it does not use this extension. */
+    static List<Cluster> clustersOf(ExtensionContext context) {
+        return context.getStore(NAMESPACE).get(context.getUniqueId()) instanceof TestScope scope
+                ? scope.allInReach()
+                : List.of();
     }
 
     /** Without an owner, the context of a Spring test may start only after the clusters of its class. */

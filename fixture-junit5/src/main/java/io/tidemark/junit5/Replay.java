@@ -11,13 +11,13 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Records what a test sends to Kafka, and replays it from the same state once for each fault. With {@link #strict}, the test fails unless
- * the application writes each table, topic and request exactly once, or as this annotation allows. Without it, a doubt is only reported.
+ * Records what a test sends to Kafka, and replays it from the same state once for each fault. The test fails unless the faults were
+ * injected, and the application has written each table, topic and request exactly once, or as this annotation allows.
  * This needs {@code tidemark-chaos} on the class path, and for a {@code @SpringBootTest} also {@code tidemark-fixture-spring}.
  *
  * <pre>{@code
  * @Test
- * @Replay(strict = true, faults = FaultKind.CRASH, atLeastOnce = "bills")
+ * @Replay(faults = FaultKind.CRASH, atLeastOnce = "bills")
  * void paysAnOrder() {
  *     kafka.send("orders", "order-1", order);
  *     await().until(() -> payments.existsById("order-1"));
@@ -28,9 +28,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * instances of the application: that of a {@code @SpringBootTest}, or those that the test has started with {@code
  * TestedApplication}. Their changes to databases are undone. {@link ReplayedStore} adds other stores.
  *
- * <p>A test that cannot be replayed fails with the reason. On a class, the annotation spares the tests whose method sends nothing. One on a
- * method replaces that of its class, but stays strict if that is. With {@code -Dtidemark.replay=true}, tests without it are replayed too,
- * and only reported.
+ * <p>A test that cannot be replayed fails with the reason. On a class, the annotation spares the tests that send nothing. One on a method
+ * replaces that of its class. With {@code -Dtidemark.replay=true}, tests without it are replayed too, and only reported.
  *
  * <p>All attributes take the names that the report prints: {@code bills}, {@code payment} or {@code POST /mails}.
  */
@@ -45,16 +44,15 @@ public @interface Replay {
      * Whether a doubt fails the test. A doubt is a result that a correct application can have too, but that may hide harm: for example a
      * shifted time, or a record that may have been dropped. The other attributes allow a doubt as they allow any result of its kind.
      *
-     * <p>A strict test also fails for all harm that is seen in a place of {@link #notSeen}, and if it has {@link KillEverywhere}, which
-     * prevents its replay.
+     * <p>With {@code false}, a doubt is only reported. Harm that is seen, and faults that were not injected, still fail the test.
      */
-    boolean strict() default false;
+    boolean strict() default true;
 
     /**
      * The kinds of faults that the test guards against. If it names none, those of its class count, or else all.
      *
-     * <p>Only these are tried, unless the setting {@code tidemark.replay.faults} chooses the kinds for a whole run. Harm under any other
-     * kind is then reported, and fails no test.
+     * <p>The test fails if no fault of such a kind could be injected, unless the kind does not apply to the application. The setting
+     * {@code tidemark.replay.faults} adds further kinds, whose harm is only reported.
      */
     FaultKind[] faults() default {};
 
@@ -65,10 +63,8 @@ public @interface Replay {
     boolean deadLetters() default false;
 
     /**
-     * What may stay without a guarantee, because it cannot be read, repeated or disturbed. Harm that is seen there still fails.
-     *
-     * <p>Without {@link #strict}, such a place may have equal repeats. It may also have any harm if it differs without a fault in more
-     * than the ids and times in its text: for example in a counter, a serial number or a binary id.
+     * What may stay without a guarantee, because it cannot be read, repeated or disturbed. Harm that is seen there still fails, and so
+     * does a test in which nothing can be compared.
      */
     String[] notSeen() default {};
 

@@ -6,6 +6,7 @@ import io.tidemark.junit5.repeat.Repetitions;
 import io.tidemark.names.ProcessConsole;
 import io.tidemark.requests.FaultKind;
 import io.tidemark.spi.TestReplayer;
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,17 +17,21 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Passes the tests that ask for a {@link Replay} to the replayer of the run. Each extension that knows the clusters of a test calls
- * it. Stateless.
+ * it. As the extension of the annotation, it fails a test whose input nothing has recorded. Stateless.
  *
  * <pre>{@code
  * Replays.beforeMethod(context, () -> List.of(cluster));
@@ -39,7 +44,7 @@ import org.junit.platform.commons.support.ReflectionSupport;
 @ApiStatus.Internal
 @org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
-public final class Replays implements AfterTestExecutionCallback {
+public final class Replays implements InvocationInterceptor, AfterTestExecutionCallback, AfterEachCallback {
     private static final String PROPERTY = "tidemark.replay";
     private static final String PATIENCE = "tidemark.replay.patience.seconds";
     private static final String NEEDS_CHAOS = "needs io.tidemark:tidemark-chaos on the test class path";
@@ -53,8 +58,15 @@ public final class Replays implements AfterTestExecutionCallback {
         }
     }
 
-    /** The store closes a recording that no callback has reached. */
-    private record OfTest(Optional<TestReplayer.Recording> recording) implements StoredResource {
+    /**
+     * The recording of a test. The store closes one that no callback has reached.
+     *
+     * @param clusters returns those that the extension knows, which may be more at the end of the test
+     */
+    private record OfTest(Optional<TestReplayer.Recording> recording, Supplier<List<Cluster>> clusters)
+            implements StoredResource {
+        static final OfTest NONE = new OfTest(Optional.empty(), List::of);
+
         @Override
         public void close() {
             recording.ifPresent(TestReplayer.Recording::close);
@@ -69,33 +81,95 @@ public final class Replays implements AfterTestExecutionCallback {
                 || context.getConfigurationParameter(Repetitions.IS_REPETITION).isPresent()) {
             return;
         }
-        List<Cluster> known = clusters.get();
+        // The drop-in calls first, and its broker may be one that another test has left running.
+        List<Cluster> declared = KafkaClusterExtension.clustersOf(context);
+        List<Cluster> known = declared.isEmpty() ? clusters.get() : declared;
         if (AnnotationSupport.isAnnotated(context.getRequiredTestMethod(), KillEverywhere.class)) {
-            if (isStrict(context)) {
-                throw new ExtensionConfigurationException("@Replay(strict = true) cannot replay "
+            if (annotation.isPresent()) {
+                throw new ExtensionConfigurationException("@Replay cannot replay "
                         + context.getRequiredTestMethod().getName()
                         + ", because it has @KillEverywhere. Give each annotation a test of its own");
             }
-            context.getStore(NAMESPACE).put(RECORDING, new OfTest(Optional.empty()));
+            context.getStore(NAMESPACE).put(RECORDING, OfTest.NONE);
         } else if (!known.isEmpty()) {
             Optional<TestReplayer> replayer = replayerOf(context);
             if (replayer.isEmpty() && annotation.isPresent()) {
                 throw new ExtensionConfigurationException("@Replay " + NEEDS_CHAOS);
             }
             context.getStore(NAMESPACE)
-                    .put(RECORDING, new OfTest(replayer.map(one -> one.record(testOf(context, known, annotation)))));
+                    .put(
+                            RECORDING,
+                            new OfTest(replayer.map(one -> one.record(testOf(context, known, annotation))), clusters));
         }
     }
 
     /** Replays a recorded test that has passed. It is no part of the method, so that {@code @Timeout} does not count it. */
     public static void afterMethod(ExtensionContext context) {
         if (context.getStore(NAMESPACE).get(RECORDING) instanceof OfTest test) {
-            context.getStore(NAMESPACE).put(RECORDING, new OfTest(Optional.empty()));
+            context.getStore(NAMESPACE).put(RECORDING, OfTest.NONE);
             try (test) {
                 if (context.getExecutionException().isEmpty()) {
-                    test.recording().ifPresent(recording -> recording.replay(kindsOf(context), isStrict(context)));
+                    test.recording().ifPresent(recording -> replay(recording, test.clusters(), context));
                 }
             }
+        }
+    }
+
+    private static void replay(
+            TestReplayer.Recording recording, Supplier<List<Cluster>> clusters, ExtensionContext context) {
+        if (!recording.hasWrites()) {
+            List<Cluster> known = new ArrayList<>(KafkaClusterExtension.clustersOf(context));
+            known.addAll(clusters.get());
+            unrecordedInputOf(context).onEmptyRecording(known);
+        }
+        recording.replay(
+                kindsOf(context), annotationOf(context).map(Replay::strict).orElse(true));
+    }
+
+    /** The first call is the beginning of the test. */
+    private static UnrecordedInput unrecordedInputOf(ExtensionContext context) {
+        return context.getStore(NAMESPACE)
+                .getOrComputeIfAbsent(UnrecordedInput.class, key -> new UnrecordedInput(), UnrecordedInput.class);
+    }
+
+    @Override
+    public void interceptBeforeEachMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        unrecordedInputOf(context).watch(invocation);
+    }
+
+    @Override
+    public void interceptTestMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        unrecordedInputOf(context).watch(invocation);
+    }
+
+    @Override
+    public void interceptTestTemplateMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        unrecordedInputOf(context).watch(invocation);
+    }
+
+    @Override
+    public void interceptAfterEachMethod(
+            Invocation<@Nullable Void> invocation, ReflectiveInvocationContext<Method> method, ExtensionContext context)
+            throws Throwable {
+        unrecordedInputOf(context).watch(invocation);
+    }
+
+    /** Keeps the annotation of a class from sparing a test that has sent input outside of its recording. */
+    @Override
+    public void afterEach(ExtensionContext context) {
+        if (context.getExecutionException().isEmpty()
+                && unrecordedInputOf(context).isFound()) {
+            throw new ExtensionConfigurationException("@Replay has not recorded the input of "
+                    + context.getRequiredTestMethod().getName()
+                    + ", because it was sent in @BeforeEach or to a second cluster. Send it in the test method, to the"
+                    + " cluster of @KafkaCluster if there is one. If this test needs no replay, move @Replay from the"
+                    + " class to the other methods");
         }
     }
 
@@ -123,14 +197,6 @@ public final class Replays implements AfterTestExecutionCallback {
     private static Optional<Replay> annotationOf(ExtensionContext context) {
         return AnnotationSupport.findAnnotation(context.getElement(), Replay.class)
                 .or(() -> context.getParent().flatMap(Replays::annotationOf));
-    }
-
-    /** Returns true if the method or a class around it is strict, so that an allowance on a method does not switch that off. */
-    private static boolean isStrict(ExtensionContext context) {
-        return AnnotationSupport.findAnnotation(context.getElement(), Replay.class)
-                        .filter(Replay::strict)
-                        .isPresent()
-                || context.getParent().filter(Replays::isStrict).isPresent();
     }
 
     /** Returns the kinds of faults of the nearest annotation that chooses some, so that an allowance on a method keeps those of its class. */

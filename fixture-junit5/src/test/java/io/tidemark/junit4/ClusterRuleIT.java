@@ -9,6 +9,7 @@ import io.tidemark.assertions.TidemarkAssertions;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.chaos.Chaos;
+import io.tidemark.junit5.Replay;
 import io.tidemark.state.NodeState;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,6 +63,23 @@ public class ClusterRuleIT {
 
         assertThat(clusters()).hasSize(2).allMatch(Cluster::isClosed);
         assertThat(System.getProperty(ADDRESS)).isNull();
+    }
+
+    @Test
+    void aTestThatAsksForAReplayFails() {
+        assertThat(JUnitCore.runClasses(Replayed.class).getFailures())
+                .singleElement()
+                .asString()
+                .contains("@Replay works only in a test of JUnit Jupiter");
+    }
+
+    public static class Replayed {
+        @ClassRule
+        public static final ClusterRule KAFKA = ClusterRule.of(cluster -> cluster.topic("orders"));
+
+        @org.junit.Test
+        @Replay
+        public void passes() {}
     }
 
     public static class OfEachTest {

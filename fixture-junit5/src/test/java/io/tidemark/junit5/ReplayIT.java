@@ -54,6 +54,7 @@ class ReplayIT {
     private static final String EVIDENCE = "tidemark.evidence.directory";
     private static final String FAULT = "tidemark.replay.fault";
     private static final String KINDS = "tidemark.replay.faults";
+    private static final String PATIENCE = "tidemark.replay.patience.seconds";
     private static final String TEMPORARY = "java.io.tmpdir";
 
     /** The instances that have been started for the current inner run. */
@@ -262,7 +263,7 @@ class ReplayIT {
 
     /** It loses a bill whose send fails. The method adds an allowance, and keeps the kinds of its class. */
     @Shop
-    @Replay(strict = true, faults = FaultKind.CRASH)
+    @Replay(faults = FaultKind.CRASH)
     static class GuardsCrashes {
         @Test
         @Replay(atLeastOnce = "bills")
@@ -391,43 +392,139 @@ class ReplayIT {
     }
 
     @Shop
-    @Replay(strict = true)
-    static class StrictWithKills {
-        @Replay(atLeastOnce = "bills")
+    @Replay(strict = false)
+    static class WithKills {
         @KillEverywhere
         void passes() {}
     }
 
     @Shop
-    @Replay(strict = true)
-    static class StrictWithoutInput {
-        @Test
-        void passes() {}
-    }
-
-    @Shop
-    @Replay(strict = true)
-    static class StrictWithTwoClusters {
-        @KafkaCluster(topics = @Topic(name = "orders"))
+    @Replay
+    static class TwoClusters {
+        @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills")})
         Cluster other;
 
         @Test
-        void passes() {}
+        void sendsNothing() {}
+
+        @Test
+        void sendsToTheSecond() throws Exception {
+            billOn(other);
+        }
     }
 
-    @Test
-    void aStrictClassSparesOnlyATestThatIsKnownToSendNothing() {
-        InnerRun run = InnerRun.of(StrictWithKills.class, StrictWithoutInput.class, StrictWithTwoClusters.class);
-
-        run.in(StrictWithKills.class).failedAt("[1]", "cannot replay passes, because it has @KillEverywhere");
-        run.in(StrictWithoutInput.class).passed(1);
-        run.in(StrictWithTwoClusters.class).failedAt("passes", "not replayed: it has 2 clusters");
+    private static void billOn(Cluster cluster) throws Exception {
+        try (AutoCloseable unused = OrderWorker.start(cluster.bootstrapServers(), ReplayIT::bill)) {
+            order("order-1", cluster, cluster.clients().producer(String.class, String.class));
+        }
     }
 
     @Shop
-    static class StrictWithADoubt {
+    @Replay
+    static class OwnCluster {
         @Test
-        @Replay(strict = true, notSeen = "bills")
+        void sends() throws Exception {
+            try (Cluster own = Cluster.builder().topic("orders").topic("bills").start()) {
+                billOn(own);
+            }
+        }
+    }
+
+    @Shop
+    @Replay
+    static class InputInTheSetUp {
+        @BeforeEach
+        void send(Cluster cluster) throws Exception {
+            billOn(cluster);
+        }
+
+        @Test
+        void checks() {}
+    }
+
+    @Shop
+    @Replay
+    static class UnreadRecordInTheSetUp {
+        @BeforeEach
+        void send(Producer<String, String> producer) throws Exception {
+            bill("an old one", producer);
+        }
+
+        @Test
+        void checks() {}
+    }
+
+    @Test
+    void anAnnotatedClassSparesOnlyATestThatHasSentNoInput() {
+        String unrecorded = "because it was sent in @BeforeEach or to a second cluster";
+
+        InnerRun run = InnerRun.of(
+                WithKills.class,
+                TwoClusters.class,
+                OwnCluster.class,
+                InputInTheSetUp.class,
+                UnreadRecordInTheSetUp.class);
+
+        run.in(WithKills.class).failedAt("[1]", "cannot replay passes, because it has @KillEverywhere");
+        run.in(TwoClusters.class).failedAt("sendsToTheSecond", unrecorded);
+        run.in(TwoClusters.class).ended(1, 1, 0);
+        run.in(OwnCluster.class).failedAt("sends", unrecorded);
+        run.in(InputInTheSetUp.class).failedAt("checks", unrecorded);
+        run.in(UnreadRecordInTheSetUp.class).passed(1);
+    }
+
+    @Shop
+    @Replay(faults = FaultKind.CRASH, notSeen = "application")
+    static class NothingToCompare {
+        @Test
+        void skips(Cluster cluster, Producer<String, String> producer, TestedApplication application) throws Exception {
+            start(application, (order, bills) -> {});
+            order("order-1", cluster, producer);
+        }
+    }
+
+    @Test
+    void notSeenLetsNoTestPassWithoutAFault() {
+        assertThat(InnerRun.with(PATIENCE, "6", NothingToCompare.class).failure())
+                .hasMessageContainingAll("1 record to orders, 0 faults", "No crash was injected");
+    }
+
+    /** Each instance sends one update more than the one before, so a repeat cannot be counted. It has no step for an outage. */
+    @Shop
+    abstract static class WithADoubt {
+        @Test
+        void bills(Cluster cluster, Producer<String, String> producer, TestedApplication application) throws Exception {
+            start(application, (order, bills) -> {
+                for (int left = STARTS.get(); left > 0; left--) {
+                    bills.send(new ProducerRecord<>("bills", order, "left " + left))
+                            .get();
+                }
+            });
+            order("order-1", cluster, producer);
+        }
+    }
+
+    @Replay(faults = FaultKind.OUTAGE)
+    static class StrictByDefault extends WithADoubt {}
+
+    @Replay(faults = FaultKind.OUTAGE, strict = false)
+    static class NotStrict extends WithADoubt {}
+
+    @Test
+    @Tag("slow")
+    void aDoubtFailsByDefaultAndAKindThatDoesNotApplyNever() {
+        InnerRun run = InnerRun.with(PATIENCE, "6", StrictByDefault.class);
+
+        assertThat(run.failure())
+                .hasMessageContaining("This is a doubt")
+                .hasMessageEndingWith("say so in @Replay: atLeastOnce = \"bills\"");
+        InnerRun.with(PATIENCE, "6", NotStrict.class).passed(1);
+    }
+
+    @Shop
+    static class RepeatsWhereAFieldVaries {
+        @Test
+        @Replay(strict = false, notSeen = "bills")
         void bills(Cluster cluster, Producer<String, String> producer, TestedApplication application) throws Exception {
             AtomicInteger attempts = new AtomicInteger();
             start(application, (order, bills) -> bill("{\"attempt\": " + attempts.incrementAndGet() + "}", bills));
@@ -437,11 +534,11 @@ class ReplayIT {
 
     @Test
     @Tag("long")
-    void aDoubtFailsAStrictTest() {
+    void notSeenHidesNeitherARepeatNorTheFaultsThatWereLeftOut() {
         System.setProperty(FAULT, "a kill after PRODUCE");
 
-        assertThat(InnerRun.of(StrictWithADoubt.class).failure())
-                .hasMessageContaining("the test fails for the doubt about topic bills")
+        assertThat(InnerRun.with(PATIENCE, "6", RepeatsWhereAFieldVaries.class).failure())
+                .hasMessageContainingAll("an equal record is repeated", "Not each crash")
                 .hasMessageEndingWith("say so in @Replay: atLeastOnce = \"bills\"");
     }
 
@@ -528,7 +625,7 @@ class ReplayIT {
     abstract static class WithALedger {
         final List<String> entries = new CopyOnWriteArrayList<>();
 
-        private ServerSocket ledger;
+        ServerSocket ledger;
         private Thread server;
 
         @BeforeEach
@@ -565,7 +662,7 @@ class ReplayIT {
             assertThat(entries).containsExactly("order-1");
         }
 
-        private static void book(String order, InetSocketAddress address) throws IOException {
+        static void book(String order, InetSocketAddress address) throws IOException {
             try (Socket socket = new Socket(address.getHostString(), address.getPort())) {
                 DataOutputStream out = new DataOutputStream(socket.getOutputStream());
                 out.writeUTF(order);
@@ -589,6 +686,32 @@ class ReplayIT {
                 .hasMessageContainingAll("ledger NOT SEEN: its protocol is unknown", "ReplayedStore.of(\"ledger\"")
                 .hasMessageEndingWith("say so in @Replay: notSeen = \"ledger\"");
         run.in(AllowedLedger.class).passed(1);
+    }
+
+    /** It connects to the ledger past the proxy. Its fourth start fails, which ends the replays as the time limit does. */
+    @Replay
+    static class EndsEarly extends WithALedger {
+        @Test
+        @Override
+        void books(Cluster cluster, Producer<String, String> producer, TestedApplication application) throws Exception {
+            application.start(servers -> {
+                if (STARTS.get() == 3) {
+                    throw new IllegalStateException("it has no licence left");
+                }
+                return counted(servers, (order, bills) -> {
+                    book(order, (InetSocketAddress) ledger.getLocalSocketAddress());
+                    bill(order, bills);
+                });
+            });
+            order("order-1", cluster, producer);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void replaysThatEndEarlyStillNameWhatBypassesTheProxy() {
+        assertThat(InnerRun.with(PATIENCE, "6", EndsEarly.class).failure())
+                .hasMessageContainingAll("not replayed to its end", "no licence left", "instance.addressOf");
     }
 
     @Replay

@@ -15,6 +15,8 @@ import io.tidemark.chaos.judge.replay.BurstResult;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Moment;
+import io.tidemark.chaos.judge.report.Report;
+import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.replay.comparison.UnseenCauses;
 import io.tidemark.chaos.replay.report.BurstReport;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Makes the report of a burst: gives each fault its names and its timeline, and each finding its cure. */
 final class BurstResults {
@@ -62,11 +65,20 @@ final class BurstResults {
                         .reliedOn()
                         .add("something restarts the application when it stops or falls behind, as it did after "
                                 + shortSteps.in(trial.fault().name())));
+        Report tried = trials.report();
+        tried.trials().stream()
+                .filter(trial -> !trial.wasInjected())
+                .collect(Collectors.groupingBy(
+                        TrialResult::story,
+                        Collectors.mapping(trial -> shortSteps.in(trial.name()), Collectors.joining(" and "))))
+                .forEach((why, faults) -> guarantees
+                        .reliedOn()
+                        .add("the application survives " + faults + ", which could not be injected: " + why));
         int size = burst.input().size();
         BurstResult result = new BurstResult(
                 size + (size == 1 ? " record to " : " records to ") + String.join(" and ", burst.topics()),
                 guarantees,
-                trials.report(),
+                tried,
                 explained,
                 UntestedMistakes.of(burst.input()),
                 history.trials().isEmpty() && extents.values().stream().noneMatch(Extent::isUnfinished)
@@ -89,7 +101,7 @@ final class BurstResults {
      * that the proxy sees, and an outage reaches a topic through the work before its send.
      */
     private static void removeUntrueGaps(Guarantees guarantees, Map<FaultKind, Extent> extents, BurstFaults trials) {
-        boolean hasFinished = extents.containsValue(Extent.FINISHED);
+        boolean hasFinished = extents.containsValue(Extent.FINISHED) || Extent.haveNoFaults(extents.values());
         boolean isUnfinished = extents.values().stream().anyMatch(Extent::isUnfinished);
         guarantees.findings().forEach((place, findings) -> {
             boolean isSent = place.kind() == Target.Kind.TOPIC

@@ -35,12 +35,13 @@ final class IneffectiveInput {
         }
     }
 
-    /**
-     * Takes them out of the results, unless they have something to tell.
-     *
-     * @param allowsNotSeen true if the test passes with rows that are not seen, but not without any result
-     */
-    void removeFrom(List<BurstResult> results, boolean allowsNotSeen) {
+    /** Takes them out of the results, unless they have something to tell. */
+    void removeFrom(List<BurstResult> results, boolean unused) {
+        removeFrom(results);
+    }
+
+    /** Takes them out of the results, unless they have something to tell. */
+    void removeFrom(List<BurstResult> results) {
         String records = "its records in " + String.join(" and ", topics);
         if (results.size() > all.size()) {
             results.removeAll(explained);
@@ -50,7 +51,7 @@ final class IneffectiveInput {
                         .add("the records in " + String.join(" and ", topics)
                                 + " for which a replay writes nothing are no input"));
             }
-        } else if (!all.isEmpty() && !allowsNotSeen && places().noneMatch(place -> place.kind() == Target.Kind.OTHER)) {
+        } else if (!all.isEmpty() && places().noneMatch(place -> place.kind() == Target.Kind.OTHER)) {
             String written = places().map(Target::toString).collect(Collectors.joining(" and "));
             results.clear();
             throw new CannotReplay(

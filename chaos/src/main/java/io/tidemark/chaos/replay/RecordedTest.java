@@ -5,7 +5,6 @@ import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.engine.report.RunOutput;
 import io.tidemark.chaos.judge.replay.ReplayedApplication;
 import io.tidemark.chaos.judge.replay.TestResult;
-import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.replay.loop.CannotReplay;
 import io.tidemark.chaos.replay.report.FailureText;
 import io.tidemark.chaos.replay.report.ReplayJudgement;
@@ -91,8 +90,8 @@ final class RecordedTest implements TestReplayer.Recording {
     }
 
     @Override
-    public void replay() {
-        replay(EnumSet.allOf(FaultKind.class), false);
+    public boolean hasWrites() {
+        return own.hasWrites();
     }
 
     @Override
@@ -100,15 +99,9 @@ final class RecordedTest implements TestReplayer.Recording {
         TestReport report = report(kinds, isStrict);
         Secrets secrets = report.bursts().isEmpty() ? Secrets.KNOWN : ClusterSecrets.of(cluster);
         suite.report().add(report, secrets);
-        // Only the writes to the first cluster are recorded.
-        boolean mayHaveSent = own.hasWrites() || (isStrict && test.clusters().size() > 1);
-        test.demands().filter(demands -> mayHaveSent || demands.needsInput()).ifPresent(demands -> {
-            Set<FaultKind> judged = suite.limits().kindsFor(kinds);
-            judged.retainAll(kinds);
-            if (!report.obstacle().isEmpty()
-                    || !ReplayJudgement.unmet(report.under(judged), demands, isStrict)
-                            .isEmpty()) {
-                throw new AssertionError(FailureText.of(report, demands, judged, isStrict, secrets));
+        test.demands().filter(demands -> hasWrites() || demands.needsInput()).ifPresent(demands -> {
+            if (!ReplayJudgement.passes(report, demands, kinds, isStrict)) {
+                throw new AssertionError(FailureText.of(report, demands, kinds, isStrict, secrets));
             }
         });
     }
@@ -126,8 +119,7 @@ final class RecordedTest implements TestReplayer.Recording {
         if (!obstacle.isEmpty()) {
             return new TestReport(name, List.of(), obstacle, "");
         }
-        try (RunOutput output =
-                        new RunOutput(new Policy(true, Set.of()), () -> ClusterSecrets.of(cluster), test::name);
+        try (RunOutput output = new RunOutput(() -> ClusterSecrets.of(cluster), test::name);
                 ReplayProgress progress = new ReplayProgress(name, output::print)) {
             TestTerms terms = new TestTerms(
                     limits,

@@ -4,7 +4,6 @@ import io.tidemark.chaos.replay.loop.CannotReplay;
 import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.requests.FaultKind;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +75,7 @@ final class SuiteLimits {
     }
 
     /**
-     * Returns the kinds that a test gets: those of the run if it names some. A test never passes without any that it guards.
+     * Returns the kinds that a test gets: those that it guards, and those that the run names. Without either, it gets all.
      *
      * @param guarded the kinds whose results can fail the test; empty for a test without an annotation
      */
@@ -84,9 +83,7 @@ final class SuiteLimits {
         // A named fault is tried whatever its kind.
         Set<FaultKind> chosen = EnumSet.copyOf(
                 kinds.orElse(guarded.isEmpty() || !fault.isEmpty() ? EnumSet.allOf(FaultKind.class) : guarded));
-        if (Collections.disjoint(chosen, guarded)) {
-            chosen.addAll(guarded);
-        }
+        chosen.addAll(guarded);
         return chosen;
     }
 

@@ -34,12 +34,12 @@ class SuiteLimitsTest {
     }
 
     @Test
-    void theKindsOfTheRunTakeThePlaceOfThoseOfATestUnlessNoneOfThemIsGuarded() {
+    void theKindsOfTheRunNeverTakeThePlaceOfAGuardedOne() {
         assertThat(with("faults", "").kindsFor(Set.of(CRASH))).containsOnly(CRASH);
         assertThat(with("faults", "").kindsFor(Set.of())).containsOnly(FaultKind.values());
         assertThat(with("faults", "all").kindsFor(Set.of(CRASH))).containsOnly(FaultKind.values());
-        assertThat(with("faults", " Crash ,error").kindsFor(Set.of(FaultKind.values())))
-                .containsOnly(CRASH, ERROR);
+        assertThat(with("faults", " Crash ,error").kindsFor(Set.of())).containsOnly(CRASH, ERROR);
+        assertThat(with("faults", "crash").kindsFor(Set.of(CRASH, ERROR))).containsOnly(CRASH, ERROR);
         assertThat(with("faults", "error").kindsFor(Set.of(CRASH))).containsOnly(CRASH, ERROR);
     }
 

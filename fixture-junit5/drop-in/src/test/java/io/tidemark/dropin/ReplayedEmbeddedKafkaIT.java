@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.tidemark.chaos.exactlyonce.TestedApplication;
+import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Replay;
+import io.tidemark.junit5.Topic;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -25,7 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
+import org.junit.runner.JUnitCore;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
+import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 import org.springframework.kafka.test.context.EmbeddedKafka;
 
 /** A test with embedded Kafka is replayed. One with Spring Boot is in {@code samples/drop-in/verdict}. */
@@ -101,22 +106,60 @@ class ReplayedEmbeddedKafkaIT {
         }
     }
 
+    private static Stream<Throwable> failuresOf(Class<?> test) {
+        return EngineTestKit.engine("junit-jupiter")
+                .selectors(selectClass(test))
+                .execute()
+                .allEvents()
+                .failed()
+                .stream()
+                .flatMap(event -> event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream());
+    }
+
     @Test
     @Tag("long")
     void theAnnotationFindsARepeatedRecord() {
-        assertThat(
-                        EngineTestKit.engine("junit-jupiter")
-                                .selectors(selectClass(Billing.class))
-                                .execute()
-                                .allEvents()
-                                .failed()
-                                .stream()
-                                .flatMap(event ->
-                                        event.getRequiredPayload(TestExecutionResult.class).getThrowable().stream()))
+        assertThat(failuresOf(Billing.class)).singleElement().satisfies(failure -> assertThat(failure)
+                .hasMessageContainingAll(
+                        "Billing.bills: 1 record to orders, ", "at least once: an equal record is repeated")
+                .hasMessageNotContainingAny("NOT SEEN", "not replayed"));
+    }
+
+    /** It has no application, which the replay notices only if it has recorded the order. */
+    @KafkaCluster(topics = @Topic(name = "orders"))
+    @Replay
+    static class WithItsOwnCluster {
+        @Test
+        void orders(Producer<String, String> producer) throws Exception {
+            producer.send(new ProducerRecord<>("orders", "order-1")).get();
+        }
+    }
+
+    @Test
+    void theDeclaredClusterIsRecordedBesideABrokerThatWasLeftRunning() {
+        EmbeddedKafkaBroker singleton = new EmbeddedKafkaKraftBroker(1, 1);
+        singleton.afterPropertiesSet();
+        try {
+            assertThat(failuresOf(WithItsOwnCluster.class))
+                    .singleElement()
+                    .asString()
+                    .contains("no application of it can be started again");
+        } finally {
+            singleton.destroy();
+        }
+    }
+
+    public static class OfJUnit4 {
+        @org.junit.Test
+        @Replay
+        public void passes() {}
+    }
+
+    @Test
+    void theAnnotationFailsATestOfJUnit4() {
+        assertThat(JUnitCore.runClasses(OfJUnit4.class).getFailures())
                 .singleElement()
-                .satisfies(failure -> assertThat(failure)
-                        .hasMessageContainingAll(
-                                "Billing.bills: 1 record to orders, ", "at least once: an equal record is repeated")
-                        .hasMessageNotContainingAny("NOT SEEN", "not replayed"));
+                .asString()
+                .contains("@Replay works only in a test of JUnit Jupiter");
     }
 }

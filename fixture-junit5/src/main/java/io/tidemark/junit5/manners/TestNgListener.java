@@ -45,6 +45,24 @@ public final class TestNgListener implements IExecutionListener, IInvokedMethodL
                 result.setThrowable(TestFindings.failureOf(harms));
             }
         }
+        if (method.isTestMethod() && result.isSuccess()) {
+            refuseReplay(method, result);
+        }
+    }
+
+    private static void refuseReplay(IInvokedMethod method, ITestResult result) {
+        try {
+            UnreplayedAnnotation.refuse(
+                    result.getTestClass().getRealClass(),
+                    List.of(method.getTestMethod()
+                            .getConstructorOrMethod()
+                            .getMethod()
+                            .getAnnotations()));
+        } catch (IllegalStateException e) {
+            // What a listener throws is not the result of the test.
+            result.setStatus(ITestResult.FAILURE);
+            result.setThrowable(e);
+        }
     }
 
     @Override

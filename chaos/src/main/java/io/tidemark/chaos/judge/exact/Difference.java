@@ -13,7 +13,7 @@ public record Difference(Target target, Guarantee guarantee, Form form, String t
         OTHER_VALUE,
         OTHER_ORDER,
         UNEXPECTED,
-        /** Any of these, where the report shows it but no test fails for it. */
+        /** Any of these as a doubt: a correct application can have it too. */
         ONLY_REPORTED
     }
 

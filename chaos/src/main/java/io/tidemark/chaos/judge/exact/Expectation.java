@@ -155,7 +155,7 @@ public final class Expectation {
         return Map.copyOf(all);
     }
 
-    boolean isPartlyCompared(Target target) {
+    private boolean isPartlyCompared(Target target) {
         return partlyCompared.containsKey(target);
     }
 

@@ -26,7 +26,7 @@ public record Guarantees(Map<Target, List<Finding>> findings, Set<String> relied
 
     /** @param trial the name of the fault; empty if it shows without one */
     public record Finding(Difference difference, String trial) {
-        /** Returns true if it has a row in the report, but fails no test. */
+        /** Returns true for a doubt, which does not fail a test with {@code strict = false}. */
         public boolean onlyReports() {
             return difference.form() == Difference.Form.ONLY_REPORTED;
         }
@@ -135,11 +135,6 @@ public record Guarantees(Map<Target, List<Finding>> findings, Set<String> relied
                         one.target(),
                         "the application has not finished its input, and " + one.text() + UnseenCauses.MORE_PATIENCE,
                         name);
-            } else if (expected.isPartlyCompared(one.target())
-                    && (one.form() == Difference.Form.REPEATED || one.guarantee() == Guarantee.DEAD_LETTER)) {
-                // The place fails as NOT SEEN. A test that allows that need not also allow what a correct application
-                // may do there.
-                add(new Finding(one, name).asOnlyReported());
             } else if (trial.ending() == Ending.WAITING && one.mayHeal()) {
                 addUnseen(one.target(), one.text() + UnseenCauses.waiting(one, differences), name);
             } else {

@@ -17,8 +17,8 @@ public final class TestRecording implements TestReplayer.Recording {
     }
 
     @Override
-    public void replay() {
-        recording.replay();
+    public boolean hasWrites() {
+        return recording.hasWrites();
     }
 
     @Override

@@ -331,7 +331,7 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
                         finding.trial());
     }
 
-    /** Lets the findings fail no test in the places that only a slow timer writes, and for which the test has not waited. */
+    /** Turns the findings into doubts in the places that only a slow timer writes, and for which the test has not waited. */
     public void softenIncidental(Guarantees guarantees) {
         guarantees
                 .findings()

@@ -29,7 +29,7 @@ public record BurstReport(
         Map<String, String> steps) {
     Optional<TriedFault> faultOf(Finding finding) {
         return faults.stream()
-                .filter(fault -> fault.names().released().equals(finding.trial()))
+                .filter(fault -> fault.names().full().equals(finding.trial()))
                 .findFirst();
     }
 
@@ -63,12 +63,15 @@ public record BurstReport(
                 seen.input(), guarantees, seen.trials(), seen.explained(), seen.needsMoreInput(), seen.sameStepsAs());
     }
 
-    /** Returns the findings of these kinds. If one of them is unfinished, no place has a guarantee. */
+    /** Returns the findings of these kinds. If one of them is unfinished, or if no fault applies, no place has a guarantee. */
     BurstResult under(Set<FaultKind> kinds) {
         BurstResult result = seenUnder(kinds);
         if (kinds.stream().map(this::extentOf).anyMatch(Extent::isUnfinished)) {
             seen.guarantees().findings().keySet().forEach(place -> result.guarantees()
                     .addUnseen(place, whyUnfinished, ""));
+        } else if (Extent.haveNoFaults(extents.values())) {
+            seen.guarantees().findings().keySet().forEach(place -> result.guarantees()
+                    .addUnseen(place, "the application has no step for these kinds of faults", ""));
         }
         return result;
     }

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.replay.report;
 
+import java.util.Collection;
+
 /** How far the faults of one kind were tried. Where several tests write one place, the later constant counts. */
 public enum Extent {
     /** Another test has had them at the same steps. */
@@ -23,6 +25,11 @@ public enum Extent {
     /** Returns true if faults of the kind were due, and were left out. */
     public boolean isUnfinished() {
         return this == NOT_BEGUN || this == BEGUN;
+    }
+
+    /** Returns true if none of the chosen kinds applies. */
+    public static boolean haveNoFaults(Collection<Extent> ofKinds) {
+        return ofKinds.stream().allMatch(extent -> extent == NOT_CHOSEN || extent == NOT_APPLICABLE);
     }
 
     Extent with(Extent other) {

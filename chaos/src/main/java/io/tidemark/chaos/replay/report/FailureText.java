@@ -2,7 +2,6 @@ package io.tidemark.chaos.replay.report;
 
 import io.tidemark.chaos.judge.exact.Guarantee;
 import io.tidemark.chaos.judge.exact.Guarantees.Finding;
-import io.tidemark.chaos.judge.replay.TestResult;
 import io.tidemark.requests.FaultKind;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.spi.TestReplayer.Demands;
@@ -24,18 +23,13 @@ public final class FailureText {
      */
     public static String of(
             TestReport test, Demands demands, Set<FaultKind> guarded, boolean isStrict, Secrets secrets) {
-        TestResult result = test.seenUnder(guarded);
-        List<Finding> unmet = ReplayJudgement.unmet(result, demands, isStrict);
-        List<Finding> onlyIfStrict = new ArrayList<>(unmet);
-        onlyIfStrict.removeAll(ReplayJudgement.unmet(result, demands, false));
-        List<String> attributes = attributes(unmet, onlyIfStrict, demands);
+        Set<FaultKind> untried = ReplayJudgement.untried(test, guarded);
+        List<Finding> unmet = new ArrayList<>(ReplayJudgement.unmet(test.seenUnder(guarded), demands, isStrict));
+        // Without its faults, the test would fail with notSeen too.
+        unmet.removeIf(one -> !untried.isEmpty() && one.guarantee() == Guarantee.NOT_SEEN);
+        List<String> attributes = attributes(unmet, demands);
         TestSummary summary = TestSummary.of(test, secrets);
-        String kinds = guarded.size() == FaultKind.values().length
-                ? ""
-                : guarded.stream()
-                        .sorted()
-                        .map(FaultKind::text)
-                        .collect(Collectors.joining(" or ", " after each ", ""));
+        String kinds = guarded.size() == FaultKind.values().length ? "" : " after each " + namesOf(guarded);
         List<String> lines = new ArrayList<>(List.of(
                 "", "Expecting everything to be written exactly once" + kinds + ", or as @Replay allows, but:", ""));
         lines.addAll(summary.lines());
@@ -49,7 +43,7 @@ public final class FailureText {
             lines.addAll(notes);
         }
         Stream.of(
-                        whyStrictFails(onlyIfStrict),
+                        whyUntried(test, untried),
                         attributes.isEmpty()
                                 ? ""
                                 : "Where this is what you expect, say so in @Replay: " + String.join(", ", attributes))
@@ -62,7 +56,7 @@ public final class FailureText {
     }
 
     /** Returns the attributes that would allow these findings. */
-    private static List<String> attributes(List<Finding> unmet, List<Finding> onlyIfStrict, Demands demands) {
+    private static List<String> attributes(List<Finding> unmet, Demands demands) {
         List<String> attributes = new ArrayList<>();
         attribute("atLeastOnce", with(unmet, Guarantee.AT_LEAST_ONCE), demands.atLeastOnce())
                 .ifPresent(attributes::add);
@@ -70,7 +64,7 @@ public final class FailureText {
             attributes.add("deadLetters = true");
         }
         attribute("notSeen", with(unmet, Guarantee.NOT_SEEN), demands.notSeen()).ifPresent(attributes::add);
-        Stream<Finding> doubtfulHarm = onlyIfStrict.stream()
+        Stream<Finding> doubtfulHarm = unmet.stream()
                 .filter(one -> one.onlyReports() && one.guarantee().compareTo(Guarantee.CHANGED) >= 0);
         attribute("ignoring", doubtfulHarm, demands.ignoring()).ifPresent(attributes::add);
         return attributes;
@@ -89,13 +83,22 @@ public final class FailureText {
                 : Optional.of(name + " = " + (names.size() == 1 ? quoted : "{" + quoted + "}"));
     }
 
-    private static String whyStrictFails(List<Finding> onlyIfStrict) {
-        Set<String> reasons = new TreeSet<>();
-        onlyIfStrict.forEach(one -> reasons.add((one.onlyReports() ? "the doubt about " : "the harm that is seen in ")
-                + one.difference().target()
-                + (one.onlyReports() ? "" : " despite notSeen")));
-        return reasons.isEmpty()
-                ? ""
-                : "With strict = true, the test fails for " + String.join(", and for ", reasons) + ".";
+    private static String namesOf(Set<FaultKind> kinds) {
+        return kinds.stream().sorted().map(FaultKind::text).collect(Collectors.joining(" or "));
+    }
+
+    /** Returns the sentences about missing faults; nothing if an obstacle already says why the test fails. */
+    private static String whyUntried(TestReport test, Set<FaultKind> untried) {
+        if (untried.isEmpty() || !test.obstacle().isEmpty()) {
+            return "";
+        }
+        String rule = "@Replay passes only after its faults were injected, whatever notSeen allows. ";
+        if (!ResultText.whyUnfinished(test).isEmpty()) {
+            return rule + "Not each " + namesOf(untried) + " was tried.";
+        }
+        return rule + "No " + namesOf(untried) + " was injected"
+                + (test.bursts().stream().allMatch(burst -> burst.faults().isEmpty())
+                        ? ". Mend what is NOT SEEN above, so that there is a step to disturb and a result to compare."
+                        : ", for the reasons above. If the application cannot meet such a fault, name the other kinds in faults.");
     }
 }

@@ -9,10 +9,13 @@ import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.Violation;
 import io.tidemark.chaos.replay.comparison.UnseenCauses;
+import io.tidemark.requests.FaultKind;
 import io.tidemark.spi.TestReplayer.Demands;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Judges the result of a test by what its annotation demands. */
@@ -32,25 +35,53 @@ public final class ReplayJudgement {
     }
 
     /**
-     * Returns the findings that an annotation does not allow.
+     * Returns true if a test has got the faults that it guards, and they have done only what its annotation allows.
      *
-     * @param isStrict false if doubts, and repeats in a place that may be unseen, fail no test
+     * @param isStrict false if doubts fail no test
      */
-    public static List<Finding> unmet(TestResult result, Demands demands, boolean isStrict) {
-        return result.bursts().stream()
-                .flatMap(burst -> findingsOf(burst).values().stream())
-                .flatMap(ofPlace -> ofPlace.stream()
-                        .filter(finding -> isStrict
-                                || !(finding.onlyReports() || isRepeatInWaivedPlace(demands, finding, ofPlace))))
-                .filter(finding -> !allows(demands, finding))
-                .toList();
+    public static boolean passes(TestReport test, Demands demands, Set<FaultKind> guarded, boolean isStrict) {
+        return test.obstacle().isEmpty()
+                && untried(test, guarded).isEmpty()
+                && unmet(test.seenUnder(guarded), demands, isStrict).isEmpty();
     }
 
-    /** An earlier release could not compare the place, so its test has {@code notSeen} where it would now write {@code atLeastOnce}. */
-    private static boolean isRepeatInWaivedPlace(Demands demands, Finding finding, List<Finding> ofPlace) {
-        return finding.guarantee() == Guarantee.AT_LEAST_ONCE
-                && demands.notSeen().contains(finding.difference().target().name())
-                && ofPlace.stream().noneMatch(other -> other.guarantee() == Guarantee.NOT_SEEN && !other.onlyReports());
+    /**
+     * Returns the guarded kinds whose faults were due, and were not injected. No attribute of the annotation allows that.
+     *
+     * <p>A burst without anything to compare gets no faults, for example a duplicate that the application ignores. It is left to {@code
+     * notSeen} if another burst has got faults. A kind that does not apply is not due, unless the test has had no fault at all and
+     * something is not seen: the step for that kind may be what is not seen.
+     */
+    static Set<FaultKind> untried(TestReport test, Set<FaultKind> guarded) {
+        Set<FaultKind> untried = new TreeSet<>(guarded);
+        boolean hasHadFaults = test.bursts().stream()
+                .anyMatch(burst -> guarded.stream().anyMatch(kind -> burst.extentOf(kind) == Extent.FINISHED));
+        if (hasHadFaults || isAllSeen(test.seenUnder(guarded))) {
+            untried.removeIf(kind -> !test.bursts().isEmpty()
+                    && test.bursts().stream().allMatch(burst -> switch (burst.extentOf(kind)) {
+                        case FINISHED, NOT_APPLICABLE -> true;
+                        case NOT_INJECTED -> hasHadFaults && burst.faults().isEmpty();
+                        case NOT_BEGUN, BEGUN, NOT_CHOSEN, LEFT_TO_OTHERS -> false;
+                    }));
+        }
+        return untried;
+    }
+
+    private static boolean isAllSeen(TestResult result) {
+        return findingsOf(result).noneMatch(finding -> finding.guarantee() == Guarantee.NOT_SEEN);
+    }
+
+    private static Stream<Finding> findingsOf(TestResult result) {
+        return result.bursts().stream()
+                .flatMap(burst -> findingsOf(burst).values().stream())
+                .flatMap(List::stream);
+    }
+
+    /** Returns the findings that an annotation does not allow. */
+    static List<Finding> unmet(TestResult result, Demands demands, boolean isStrict) {
+        return findingsOf(result)
+                .filter(finding -> (isStrict || !finding.onlyReports()) && !allows(demands, finding))
+                .toList();
     }
 
     private static boolean allows(Demands demands, Finding finding) {

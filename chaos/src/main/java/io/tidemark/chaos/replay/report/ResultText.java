@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /** Writes the result of a test for the console: its input, its table, and an entry for each mistake. */
 final class ResultText {
-    static final String DOUBT = "This is a doubt, which fails only a test with @Replay(strict = true).";
+    static final String DOUBT =
+            "This is a doubt: a correct application can have this result too, but it may hide harm.";
 
     private static final String INDENTATION = "     ";
     private static final int LONGEST_HARM = 200;

@@ -125,7 +125,7 @@ public final class TestPage {
     }
 
     private String itemOf(BurstReport burst, TriedFault fault) {
-        String name = fault.names().released();
+        String name = fault.names().full();
         boolean wasInjected = burst.seen().trials().trials().stream()
                 .anyMatch(trial -> trial.name().equals(name) && trial.wasInjected());
         Optional<Guarantee> harm = burst.seen().guarantees().findings().values().stream()

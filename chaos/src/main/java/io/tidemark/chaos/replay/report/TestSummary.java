@@ -30,7 +30,7 @@ record TestSummary(String name, List<Row> rows, Gaps gaps, List<ResultEntry> ent
      * The result of one place in one burst.
      *
      * @param guarantee the worst under all kinds that were chosen
-     * @param fault the released name of the first that has caused it; may be empty
+     * @param fault the full name of the first that has caused it; may be empty
      * @param isLeftToOthers whether it is not seen only because another test has had its faults
      * @param cells one for each kind of fault, in the order of the constants
      */

@@ -16,11 +16,11 @@ public record TriedFault(Names names, FaultKind kind, boolean failsService, Stri
     /**
      * The names of a fault.
      *
-     * @param released the name in a finding, such as {@code a kill after PRODUCE to bills}
+     * @param full the name in a finding, such as {@code a kill after PRODUCE to bills}
      * @param brief for example {@code crash after send to bills}
      * @param words its name beside its step
      * @param step the short name of the step
      * @param clause for example {@code the application crashes after its send to bills}
      */
-    public record Names(String released, String brief, String words, String step, String clause) {}
+    public record Names(String full, String brief, String words, String step, String clause) {}
 }

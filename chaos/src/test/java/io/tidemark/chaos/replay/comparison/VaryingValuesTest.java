@@ -53,7 +53,7 @@ class VaryingValuesTest {
         assertThat(findings(runs, records("total=60;tries=7"))).contains("CHANGED: total is 60 instead of 30");
         assertThat(findings(runs, records())).contains("LOST: the record [total=30] is missing");
         assertThat(findings(runs, records("total=30;tries=7", "total=30;tries=8")))
-                .contains("reports AT_LEAST_ONCE: an equal record is repeated");
+                .contains("AT_LEAST_ONCE: an equal record is repeated");
     }
 
     @Test

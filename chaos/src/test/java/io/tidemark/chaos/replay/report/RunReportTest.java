@@ -8,7 +8,6 @@ import io.tidemark.chaos.judge.exact.Target;
 import io.tidemark.chaos.replay.comparison.UnseenCauses;
 import io.tidemark.requests.FaultKind;
 import io.tidemark.secrets.Secrets;
-import io.tidemark.spi.TestReplayer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,15 +178,10 @@ class RunReportTest {
     }
 
     @Test
-    void aDoubtIsShownAndFailsNoTestByDefault() {
+    void aDoubtIsShownAndGivesNoGuarantee() {
         SampleBurst burst = burst();
         burst.guarantees.addDoubt(BILLS, "it comes late", "");
 
-        assertThat(ReplayJudgement.unmet(
-                        test("A.one", burst).result(),
-                        new TestReplayer.Demands(Set.of(), false, Set.of(), Set.of(), true),
-                        false))
-                .isEmpty();
         assertThat(closing(fork(), test("A.one", burst))).contains("replayed 0 of 1", "NOT SEEN");
         assertThat(console.get(0)).endsWith(ResultText.DOUBT);
     }

@@ -61,7 +61,7 @@ final class SampleBurst {
 
     SampleBurst harms(Guarantee guarantee, Target... places) {
         Difference.Form form = guarantee == Guarantee.LOST ? Difference.Form.MISSING : Difference.Form.REPEATED;
-        String fault = faults.get(faults.size() - 1).names().released();
+        String fault = faults.get(faults.size() - 1).names().full();
         Stream.of(places)
                 .forEach(place ->
                         guarantees.add(new Finding(new Difference(place, guarantee, form, "it differs"), fault)));

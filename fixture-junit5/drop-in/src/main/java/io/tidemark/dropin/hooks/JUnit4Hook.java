@@ -5,6 +5,7 @@ import io.tidemark.dropin.fixtures.ObservedTest;
 import io.tidemark.dropin.fixtures.StandIn;
 import io.tidemark.dropin.fixtures.StandIns;
 import io.tidemark.junit5.manners.RunUntilExit;
+import io.tidemark.junit5.manners.UnreplayedAnnotation;
 import io.tidemark.junit5.report.FailureEvidence;
 import org.junit.internal.AssumptionViolatedException;
 import org.junit.runner.Description;
@@ -62,6 +63,7 @@ public final class JUnit4Hook extends Statement {
 
     @Override
     public void evaluate() throws Throwable {
+        UnreplayedAnnotation.refuse(testClass, description.getAnnotations());
         Installation.forTests();
         long startNanos = System.nanoTime();
         Class<?> before = StandIns.enter(testClass);

@@ -2,7 +2,9 @@ package io.tidemark.dropin.hooks;
 
 import io.tidemark.dropin.fixtures.StandIn;
 import io.tidemark.dropin.fixtures.StandIns;
+import io.tidemark.junit5.manners.UnreplayedAnnotation;
 import io.tidemark.junit5.report.FailureEvidence;
+import java.util.List;
 import org.spockframework.runtime.extension.IGlobalExtension;
 import org.spockframework.runtime.extension.IMethodInvocation;
 import org.spockframework.runtime.model.SpecInfo;
@@ -22,6 +24,8 @@ public final class SpockHook implements IGlobalExtension {
     public void stop() {}
 
     private static void around(IMethodInvocation method, Class<?> spec, String feature) throws Throwable {
+        UnreplayedAnnotation.refuse(
+                spec, List.of(method.getMethod().getReflection().getAnnotations()));
         long startNanos = System.nanoTime();
         FailureEvidence evidence = FailureEvidence.of(spec, feature);
         evidence.watchCloses();

@@ -296,7 +296,9 @@ class ReplayedWaitsIT {
     static class Metric extends OneOrder {}
 
     @Test
-    void metricThatASlowTimerSendsAfterTheTestFailsNothing() {
-        assertThat(failureOf(Metric.class, "prune", "true")).isEmpty();
+    void metricThatASlowTimerSendsAfterTheTestIsADoubt() {
+        assertThat(failureOf(Metric.class, "fault", "crash after offset commit"))
+                .contains("A record to bills may be lost", "This is a doubt")
+                .endsWith("say so in @Replay: ignoring = \"bills\"");
     }
 }

@@ -54,7 +54,7 @@ class SameGuaranteesIT {
     @DirtiesContext
     abstract static class OneOrder {
         @Test
-        @Replay(strict = true, atLeastOnce = "bills", deadLetters = true)
+        @Replay(atLeastOnce = "bills", deadLetters = true)
         @Sql(
                 statements = {
                     "create table payment(order_id varchar primary key)",
