@@ -77,8 +77,7 @@ class ReleasedSettingsIT {
                         "tidemark.replay.limit.seconds",
                         "tidemark.replay.patience.seconds",
                         "tidemark.replay.prune",
-                        "tidemark.verdict.fail.fast",
-                        "tidemark.verdict.strict");
+                        "tidemark.verdict.fail.fast");
     }
 
     @Test
