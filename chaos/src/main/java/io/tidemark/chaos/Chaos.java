@@ -81,8 +81,9 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Kills a node like {@link #kill}, but the controller notices only when the broker's session expires, after
-     * {@code broker.session.timeout.ms} (1 s by default). Until then the leader of its partitions does not respond.
+     * Kills a node like {@link #kill}, but the controller notices only when the broker's session expires. That takes
+     * Kafka's 9 s, unless the test sets {@code broker.session.timeout.ms}. Until then the leader of its partitions does not respond, and
+     * a restart waits. A heal does not wait for the 9 s.
      *
      * <pre>{@code
      * chaos.killSilently(cluster.partition("orders", 0).leader());

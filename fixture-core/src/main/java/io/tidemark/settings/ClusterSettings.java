@@ -222,7 +222,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
      *
      * @param listener name and address as in Kafka's {@code advertised.listeners}, with {@code {id}} in place of the
      *     broker's id. Port 0 is the broker's own port: at {@code DOCKER://host.docker.internal:0}, containers reach the
-     *     brokers, which then listen on all interfaces
+     *     brokers. These then listen at the address of Docker's bridge, or at the loopback address if there is none
      */
     public B advertisedListener(String listener) {
         int end = listener.indexOf("://");
@@ -483,6 +483,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
                 allTopics(),
                 acls,
                 all,
+                onHost.keySet(),
                 allListeners,
                 logins,
                 racks,

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param topics the topics to create before the cluster is considered ready
  * @param acls the ACLs to create before the cluster is considered ready
  * @param config the configs of every node; those of ids, listeners and folders describe the first broker
+ * @param declaredConfigs the names of those configs that the test has set; the others are the fixture's defaults
  * @param listeners the listeners of each broker besides the default, by name in upper case, with the addresses that
  *     they advertise
  * @param security how clients log in, and their users
@@ -53,6 +54,7 @@ public record ClusterSpec(
         List<TopicSpec> topics,
         List<AclSpec> acls,
         SortedMap<String, String> config,
+        Set<String> declaredConfigs,
         SortedMap<String, AdvertisedAddress> listeners,
         SecuritySpec security,
         List<String> racks,
@@ -72,6 +74,7 @@ public record ClusterSpec(
         acls = List.copyOf(acls);
         listeners = Collections.unmodifiableSortedMap(new TreeMap<>(listeners));
         racks = List.copyOf(racks);
+        declaredConfigs = Set.copyOf(declaredConfigs);
         config = Collections.unmodifiableSortedMap(new TreeMap<>(config));
         if (combined && controllers > brokers) {
             throw new IllegalArgumentException("A combined cluster cannot have [" + controllers + "] controllers on ["

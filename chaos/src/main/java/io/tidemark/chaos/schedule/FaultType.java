@@ -1,5 +1,6 @@
 package io.tidemark.chaos.schedule;
 
+import io.tidemark.SilentKills;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Chaos;
@@ -22,12 +23,15 @@ import java.util.stream.Collectors;
 public enum FaultType {
     /** Kills a node at once. Its crash is noticed immediately. */
     KILL("kill", FaultSeverity.BROKER, false, context -> context.chaos().kill(context.number(0)), ArgumentType.NODE),
-    /** Kills a node; the controller notices only when the broker's session expires. */
+    /** Kills a node; the controller notices only when the broker's session expires, by default after 1 s. */
     KILL_SILENTLY(
             "killSilently",
             FaultSeverity.BROKER,
             false,
-            context -> context.chaos().killSilently(context.number(0)),
+            context -> {
+                context.chaos().killSilently(context.number(0));
+                SilentKills.noticeSoon(context.cluster().node(context.number(0)));
+            },
             ArgumentType.NODE),
     /** Shuts a node down cleanly. */
     STOP("stop", FaultSeverity.BROKER, false, context -> context.chaos().stop(context.number(0)), ArgumentType.NODE),
