@@ -1,6 +1,8 @@
 package io.tidemark;
 
 import io.tidemark.account.Account;
+import io.tidemark.account.RefusedWrite;
+import io.tidemark.account.When;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
@@ -27,6 +29,7 @@ import io.tidemark.state.GroupState;
 import io.tidemark.state.GroupState.Member;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
+import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +68,8 @@ public final class ClusterHabits implements AutoCloseable {
     private static final long MARKER_TIMEOUT_MS = 5_000;
 
     private final Cluster cluster;
+    private final boolean refusesWrites;
+    private final When start;
     private final Predicate<String> isSpared;
     private final Queue<AutoCloseable> rules = new ConcurrentLinkedQueue<>();
     private final Set<String> movedPartitions = ConcurrentHashMap.newKeySet();
@@ -72,8 +77,10 @@ public final class ClusterHabits implements AutoCloseable {
     private final Map<RequestFault, Habit> faults = new ConcurrentHashMap<>();
     private final Set<Habit> shown = ConcurrentHashMap.newKeySet();
 
-    private ClusterHabits(Cluster cluster, Predicate<String> isSpared) {
+    private ClusterHabits(Cluster cluster, Set<Habit> habits, Predicate<String> isSpared) {
         this.cluster = cluster;
+        this.refusesWrites = habits.contains(Habit.RETRIABLE_ERRORS);
+        this.start = ClusterAccount.now(cluster);
         this.isSpared = isSpared;
     }
 
@@ -87,12 +94,18 @@ public final class ClusterHabits implements AutoCloseable {
     }
 
     static ClusterHabits on(Cluster cluster, Set<Habit> habits, Predicate<String> isSpared) {
-        ClusterHabits begun = new ClusterHabits(cluster, isSpared);
+        ClusterHabits begun = new ClusterHabits(cluster, habits, isSpared);
+        cluster.attachments.put(ClusterHabits.class, begun);
         for (Habit habit : new TreeSet<>(habits)) {
             RequestRule all = cluster.requests().whenDeclared(fault -> begun.faults.put(fault, habit));
             begun.rules.addAll(begun.rulesOf(habit, all));
         }
         return begun;
+    }
+
+    /** Returns true if a cluster has ever got habits. */
+    static boolean wereOn(Cluster cluster) {
+        return cluster.attachments.containsKey(ClusterHabits.class);
     }
 
     /** Returns the habits that a client has met so far. */
@@ -219,13 +232,33 @@ public final class ClusterHabits implements AutoCloseable {
                     && cluster.partitionsNow().stream()
                             .filter(each ->
                                     each.topic().equals(topic) || each.topicId().equals(topicId.toString()))
-                            .anyMatch(each ->
-                                    each.partition() == index && finishesARecord(group, member, each, offset))) {
+                            .anyMatch(each -> each.partition() == index && finishesARecord(group, member, each, offset))
+                    && !wouldRepairALoss(group)) {
                 rebalancedGroups.add(groupId);
                 cluster.groups().expireMember(groupId, member.clientId());
                 shown.add(Habit.REDELIVERY);
             }
         }
+    }
+
+    /**
+     * Returns true if a write was refused and dropped while the group had records that it has not committed yet. If these came again,
+     * the application would write the lost record after all. So their commit succeeds, and a later one fails.
+     */
+    private boolean wouldRepairALoss(GroupState group) {
+        if (refusesWrites) {
+            // An application may commit while its write still lingers in the producer.
+            Wait.upTo(LATE, "lingering writes").every(LATE).until(() -> false);
+        }
+        return Wait.upTo(RefusedWrite.RETRY_MS, "retries")
+                .every(Duration.ofMillis(20))
+                .until(() -> RefusedWrite.since(start, ClusterAccount.of(cluster)), all -> all.stream()
+                        .noneMatch(RefusedWrite::awaitsRetry))
+                .stream()
+                .filter(refused -> !refused.isSentAgain())
+                .flatMap(refused -> refused.inputSince(start))
+                .anyMatch(input -> input.groupId().equals(group.groupId())
+                        && group.committed().getOrDefault(input.partition().toString(), 0L) < input.endOffset());
     }
 
     /** Consumers also commit where they begin and after transaction markers, and repeat their commits while they are idle. */

@@ -1,11 +1,11 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.errors.Mistake;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.NearMisses;
 import java.util.Optional;
 import java.util.ServiceLoader;
-import org.slf4j.LoggerFactory;
 
 /**
  * A service that learns of each cluster in a test run with manners or near misses, whoever starts it.
@@ -37,10 +37,11 @@ public interface ClusterStartListener {
             if (listener.isPresent()) {
                 listener.get().onStart(cluster);
             } else if (hasManners) {
-                LoggerFactory.getLogger(Cluster.class)
-                        .warn(
-                                "{} has no effect without tidemark-fixture-junit5: add it, or call ClusterHabits.on",
-                                Habit.PROPERTY);
+                Mistake inVain = new Mistake(
+                        Habit.PROPERTY + "=" + manners,
+                        "has given the cluster no habit. Add tidemark-fixture-junit5 to the test class path, or call ClusterHabits.on");
+                var unused = TestMistakes.of(cluster)
+                        .suspect(() -> ClusterHabits.wereOn(cluster) ? Optional.empty() : Optional.of(inVain));
             }
         }
         return cluster;

@@ -3,6 +3,7 @@ package io.tidemark.effects;
 import io.tidemark.html.Html;
 import io.tidemark.secrets.SecretRule;
 import io.tidemark.secrets.Secrets;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -30,24 +32,51 @@ record Answer(String topic, List<Map<String, List<String>>> records) {
             Pattern.compile("-?\\d{1,8}(\\.\\d{1,8})?|(?=.{1,40}$)(?:(?:[A-Z]?[a-z]{1,14}|[A-Z]{1,14})(?:[ _.-]|$))+");
 
     /**
-     * Describes the first field in which two repeated answers both differ from this one. They tell what is generated anew.
-     *
-     * @return for example {@code value.state is [already used] instead of [used]}
+     * @param text for example {@code value.state is [already used] instead of [used]}
+     * @param isSure false for a number that changes irregularly, as a measured time does
      */
-    Optional<String> differenceTo(Answer second, Answer third) {
+    record Difference(String text, boolean isSure) {}
+
+    /**
+     * Describes a field in which two repeated answers both differ from this one, a sure one if there is any. They tell what is
+     * generated anew.
+     *
+     * @param soFar all answers before the second one
+     */
+    Optional<Difference> differenceTo(Answer soFar, Answer second, Answer third) {
+        List<Difference> all = new ArrayList<>();
         for (String path : second.paths()) {
             Set<String> original = valuesAt(path);
             Set<String> later = third.valuesAt(path);
             if (!Names.isBookkeeping(path.substring(path.lastIndexOf('.') + 1))) {
-                Optional<String> other = second.valuesAt(path).stream()
+                second.valuesAt(path).stream()
                         .filter(value -> !original.contains(value) && !Fields.isTime(value))
                         .filter(differenceAt(path, original, later))
-                        .findFirst();
-                if (other.isPresent()) {
-                    return Optional.of(describe(path, other.get(), original));
-                }
+                        .limit(1)
+                        .forEach(value -> all.add(new Difference(
+                                describe(path, value, original), isRegular(soFar.valuesAt(path), value, later))));
             }
         }
+        missingField(second, third).ifPresent(text -> all.add(new Difference(text, true)));
+        return all.stream().filter(Difference::isSure).findFirst().or(() -> all.stream()
+                .findFirst());
+    }
+
+    /** Returns false for a number that neither stays the same nor moves by the same step with each delivery. */
+    private static boolean isRegular(Set<String> before, String value, Set<String> later) {
+        if (!NUMBER.matcher(value).matches() || later.contains(value)) {
+            return true;
+        }
+        double twice = 2 * Double.parseDouble(value);
+        return numbersIn(before).anyMatch(one -> numbersIn(later)
+                .anyMatch(other -> Math.abs(one + other - twice) <= 4 * Math.ulp(Math.abs(one) + Math.abs(other))));
+    }
+
+    private static DoubleStream numbersIn(Set<String> values) {
+        return values.stream().filter(NUMBER.asMatchPredicate()).mapToDouble(Double::parseDouble);
+    }
+
+    private Optional<String> missingField(Answer second, Answer third) {
         Set<String> kept = second.paths();
         return paths().stream()
                 .filter(path -> !kept.contains(path) && records.stream().allMatch(record -> record.containsKey(path)))

@@ -35,6 +35,7 @@ final class ClientOrigins implements NotificationListener {
     /** These create a client with the settings of their caller. */
     private static final List<String> HELPERS = List.of(
             "io.tidemark.clients.WatchedConsumer",
+            "io.tidemark.clients.WatchedProducer",
             "org.apache.kafka.clients.",
             "org.apache.kafka.common.",
             "org.springframework.kafka.core.",

@@ -84,6 +84,22 @@ final class Comparison {
                 ? Map.of()
                 : changesAfter(start.msUntil(lastLook) - lastLook.msUntil(ClusterAccount.now(cluster)));
         first.putAll(differentAnswers(original, firstWrites, secondWrites));
+        // A writer that has hit both deliveries may have ended before the idle time, as another test does.
+        boolean needsThird = !isKnown
+                && first.values().stream()
+                        .anyMatch(change -> change.kind() != Kind.DUPLICATE
+                                && change.doubt().isEmpty()
+                                && second.containsKey(change.place())
+                                && !idle.containsKey(change.place()));
+        Map<String, Change> third = second;
+        if (needsThird) {
+            try (LostCommit commit = new LostCommit(cluster, delivery.groupId(), partition, record.offset())) {
+                if (!commit.deliverAgain()) {
+                    return false;
+                }
+                third = changesAfter(LINGER_MS);
+            }
+        }
         for (Change change : first.values()) {
             String doubt = change.doubt();
             if (shared.begunTests.get() != tests) {
@@ -94,6 +110,8 @@ final class Comparison {
                 doubt = "it also changes without a delivery";
             } else if (!second.containsKey(change.place())) {
                 doubt = "one more delivery did not, so the listener may have restored what the test had changed";
+            } else if (!third.containsKey(change.place())) {
+                doubt = "a delivery after a pause did not, so it may be the work of somebody else";
             }
             report(record, change, doubt);
         }
@@ -106,11 +124,13 @@ final class Comparison {
         Map<String, Change> changes = new TreeMap<>();
         first.stream().map(write -> write.partition().topic()).distinct().forEach(topic -> original.flatMap(
                         answer -> answer.differenceIn(topic, first, second))
-                .map(how -> new Change(
+                .map(difference -> new Change(
                         Kind.DIFFERENT_ANSWER,
                         placeOf(topic),
-                        "gave a different answer: " + how,
-                        Names.doubtAbout(topic)))
+                        "gave a different answer: " + difference.text(),
+                        difference.isSure()
+                                ? Names.doubtAbout(topic)
+                                : "the number may be measured or drawn anew each time"))
                 .ifPresent(change -> changes.put(change.place(), change)));
         return changes;
     }
@@ -156,7 +176,11 @@ final class Comparison {
     }
 
     private List<String> idOf(Change change) {
-        return List.of(delivery.groupId(), delivery.partition().topic(), change.place());
+        return List.of(
+                delivery.groupId(),
+                delivery.partition().topic(),
+                change.place(),
+                change.kind().name());
     }
 
     /** Waits, and returns the changes since the last call by their places. */

@@ -6,9 +6,11 @@ import io.tidemark.HabitControl;
 import io.tidemark.account.Account;
 import io.tidemark.account.Delivery;
 import io.tidemark.account.Milestone;
+import io.tidemark.account.RefusedWrite;
 import io.tidemark.account.When;
 import io.tidemark.account.Write;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.effects.Answer.Difference;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +40,7 @@ final class FirstDelivery {
         this.beforeItCameAgain = beforeItCameAgain;
     }
 
-    /** Returns nothing if the account no longer has the delivery, or the writes after it. */
+    /** Returns nothing if the account no longer has the delivery, or the writes after it, or if one of these was lost. */
     static Optional<FirstDelivery> of(Cluster cluster, When startOfTest, Delivery last, long offset) {
         Account account = ClusterAccount.of(cluster);
         List<Delivery> ofGroup = account.deliveries().stream()
@@ -50,6 +52,7 @@ final class FirstDelivery {
                 .map(Delivery::when)
                 .toList();
         if (times.isEmpty()
+                || !RefusedWrite.since(times.get(0), account).stream().allMatch(RefusedWrite::isSentAgain)
                 || (!account.hasAllReads()
                         && account.deliveries().stream().allMatch(each -> startOfTest.isBefore(each.when())))
                 || (!account.hasAllWrites()
@@ -88,17 +91,18 @@ final class FirstDelivery {
     }
 
     /** Returns how the writes of two later deliveries to a topic differ from those of the first one. */
-    Optional<String> differenceIn(String topic, List<Write> second, List<Write> third) {
+    Optional<Difference> differenceIn(String topic, List<Write> second, List<Write> third) {
         if (topic.equals(inputTopic)) {
             return Optional.empty();
         }
         if (to(topic, beforeItCameAgain).isEmpty()) {
-            return otherTopic(topic, second);
+            return otherTopic(topic, second).map(text -> new Difference(text, true));
         }
         return answerOf(topic, beforeItCameAgain)
                 .flatMap(first -> answerOf(topic, second).flatMap(repeated -> answerOf(topic, third)
-                        .flatMap(last -> first.differenceTo(repeated, last))))
-                .map(field -> "in its record to " + topic + ", " + field);
+                        .flatMap(last ->
+                                first.differenceTo(answerOf(topic, sinceThen).orElse(first), repeated, last))))
+                .map(field -> new Difference("in its record to " + topic + ", " + field.text(), field.isSure()));
     }
 
     private Optional<String> otherTopic(String topic, List<Write> second) {

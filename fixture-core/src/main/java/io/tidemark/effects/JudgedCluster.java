@@ -12,7 +12,7 @@ final class JudgedCluster {
     final AtomicInteger runningTests = new AtomicInteger();
     final AtomicInteger begunTests = new AtomicInteger();
 
-    /** The group, the topic and the place of each harm. One more delivery is enough to report it for another test. */
+    /** The group, the topic, the place and the kind of each effect. One more delivery is enough to report it for another test. */
     final Set<List<String>> confirmed = ConcurrentHashMap.newKeySet();
 
     volatile Application application = new Application() {};

@@ -45,12 +45,10 @@ public final class JudgedHabits implements AutoCloseable {
         try (JudgedHabits unused = this) {
             habits.close();
             judgement.met().addAll(habits.met());
-            try {
-                if (redeliveries != null) {
-                    redeliveries.judge();
-                }
-            } finally {
-                ProducerWrites.judge(cluster, start, subjects, judgement);
+            // First, because a repeated delivery could write a record that was lost.
+            ProducerWrites.judge(cluster, start, subjects, judgement);
+            if (redeliveries != null) {
+                redeliveries.judge();
             }
         } catch (RuntimeException e) {
             judgement.gap("The judgement has ended early: "

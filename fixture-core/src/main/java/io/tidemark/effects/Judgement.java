@@ -8,10 +8,11 @@ import java.util.stream.Stream;
 
 /** What one test has shown of its application on one cluster. Only this package adds to it. The sentences quote the user. */
 public record Judgement(Map<String, Finding> findings, Set<Habit> met) {
-    /** The first three are harms. Only damage may fail a build. */
+    /** What a finding means. The first two are harms, and fail the test. */
     public enum Kind {
-        /** A repeated delivery has written another record than the first. A correct application may report a repetition so. */
+        /** A repeated delivery has written a record that contradicts the first. */
         DIFFERENT_ANSWER,
+        /** A row was changed again, or a write was lost. */
         DAMAGE,
         /** A record was written again, which at-least-once allows. */
         DUPLICATE,
@@ -46,7 +47,7 @@ public record Judgement(Map<String, Finding> findings, Set<Habit> met) {
     }
 
     public List<String> harms() {
-        return Stream.concat(of(Kind.DIFFERENT_ANSWER).stream(), of(Kind.DAMAGE, Kind.DUPLICATE).stream())
+        return Stream.concat(of(Kind.DIFFERENT_ANSWER).stream(), of(Kind.DAMAGE).stream())
                 .toList();
     }
 }

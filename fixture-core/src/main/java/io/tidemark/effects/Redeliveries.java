@@ -98,18 +98,22 @@ final class Redeliveries {
                 .forEach(delivery -> {
                     // An earlier comparison may have written to this topic.
                     Optional<ReplicaRecord> last = isInTurn(delivery) ? awaitCommit(delivery) : Optional.empty();
-                    int harms = judgement.harms().size();
+                    int effects = confirmedEffects();
                     if (last.isPresent()
                             && !new Comparison(cluster, databases, judgement, delivery, start)
                                     .run(stateOf(delivery).orElseThrow(), last.get())) {
                         leaveOut(delivery, "it did not fetch and commit the record again in time");
-                    } else if (last.isPresent() && judgement.harms().size() == harms) {
+                    } else if (last.isPresent() && confirmedEffects() == effects) {
                         Gaps.earlierRecords(
                                         account(), start, delivery, last.get().offset())
                                 .ifPresent(judgement::gap);
                     }
                     awaitListeners();
                 });
+    }
+
+    private int confirmedEffects() {
+        return judgement.harms().size() + judgement.of(Judgement.Kind.DUPLICATE).size();
     }
 
     private long lastOffsetOf(Delivery delivery) {

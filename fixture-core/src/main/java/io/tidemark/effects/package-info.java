@@ -1,14 +1,14 @@
 /**
  * Internal: judges what an application does under habits, whatever its test asserts.
  *
- * <p>{@code ProducerWrites} reads the writes in the account. {@code Redeliveries} runs after the body of the test, so that no write of
- * the test counts as an effect. It takes back the commit of the last record that a listener has handled, and removes the member
+ * <p>{@code ProducerWrites} reads the writes in the account. {@code Redeliveries} runs after that and after the body of the test, so that
+ * it repairs no lost write, and no write of the test counts as an effect. It takes back the commit of the last record that a listener has handled, and removes the member
  * from its group ({@code LostCommit}). That is the state in which a session has ended just before the commit. Effects are read
  * while the next commit is held, and that commit is refused, so a listener that commits before its work does nothing twice.
  *
- * <p>A change is a harm only if two deliveries in a row cause it, and an equally long time with a rebalance and without a delivery
- * does not ({@code Comparison}). The first rule clears a listener that restores what the test has changed, and the second one
- * clears background writers. Records are also compared with the answer to the first delivery ({@code FirstDelivery}).
+ * <p>A change is a harm only if two deliveries in a row cause it, an equally long time with a rebalance and without a delivery
+ * does not, and one more delivery does again ({@code Comparison}). The first rule clears a listener that restores what the test has
+ * changed, and the others clear background writers. Records are also compared with the answer to the first delivery ({@code FirstDelivery}).
  *
  * <p>No record names its cause. If a group has got several records during the test, everything that was written since the first
  * delivery of the last one counts as the first answer. That can hide a different answer, which is then reported as a duplicate. So

@@ -30,7 +30,10 @@ public enum Habit {
     OFFSET_GAPS,
     /** Each member of a classic group has to join again at its first heartbeat. */
     REBALANCES,
-    /** The first member of each group that commits a record has just lost its partitions, so its records are delivered again. */
+    /**
+     * The first member of each group that commits a record has just lost its partitions, so its records are delivered again. If that
+     * would repair a lost write, it happens at a later commit.
+     */
     REDELIVERY,
     /** The first request of each client to write, to commit or to find an offset gets an error that clients retry. */
     RETRIABLE_ERRORS,

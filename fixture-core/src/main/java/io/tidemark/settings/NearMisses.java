@@ -42,7 +42,7 @@ public enum NearMisses {
     IGNORE,
     /** Logs them as a warning, and adds them to the report of the test. */
     REPORT,
-    /** Fails the test. So does harm that is seen under {@linkplain Habit habits}. */
+    /** Fails the test. */
     FAIL;
 
     /** The configuration parameter of JUnit for all clusters of a run. */

@@ -18,6 +18,9 @@ class AnswerTest {
             {"pin":1234}    | {"pin":4321}    | {"pin":4321}    | value.pin differs
             {"token":"old"} | {"token":"new"} | {"token":"new"} | value.token differs
             xKqZpLmw        | none            | none            | value differs
+            {"left":0.3}    | {"left":0.2}    | {"left":0.1}    | value.left is [0.2] instead of [0.3]
+            {"took":31}     | {"took":4}      | {"took":6}      |
+            {"a":9,"b":1}   | {"a":4,"b":2}   | {"a":6,"b":2}   | value.b is [2] instead of [1]
             {"billId":1}    | {"billId":2}    | {"billId":3}    |
             {"attempt":1}   | {"attempt":2}   | {"attempt":3}   |
             {"on":"12:00"}  | {"on":"12:01"}  | {"on":"12:01"}  |
@@ -26,7 +29,11 @@ class AnswerTest {
             {"a1":true}     | {"b2":true}     | {"c3":true}     |
             """)
     void namesTheFieldThatDiffersUnlessItIsGenerated(String first, String second, String third, String difference) {
-        assertThat(answer(first).differenceTo(answer(second), answer(third)).orElse(null))
+        assertThat(answer(first)
+                        .differenceTo(answer(first), answer(second), answer(third))
+                        .filter(Answer.Difference::isSure)
+                        .map(Answer.Difference::text)
+                        .orElse(null))
                 .isEqualTo(difference);
     }
 

@@ -14,9 +14,11 @@ import java.security.CodeSource;
 import java.security.SecureClassLoader;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +90,39 @@ class ProducerWritesIT {
         send(Map.of("retries", "0", "enable.idempotence", "false"), "a", "a");
 
         assertThat(habits.end().harms()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"mail for order-2 with id b7, 1", "mail for order-1 with id b7, 0"})
+    void laterWriteStandsForARefusedOneOnlyIfItIsAboutTheSameInput(String later, int harms) {
+        cluster.createTopic("orders", topic -> {});
+        try (Producer<String, String> orders = cluster.clients().producer(String.class, String.class)) {
+            orders.send(new ProducerRecord<>("orders", "order-1"));
+            orders.send(new ProducerRecord<>("orders", "order-2"));
+        }
+
+        send(Map.of("retries", "0", "enable.idempotence", "false"), "mail for order-1 with id a4", later);
+
+        assertThat(habits.end().harms()).hasSize(harms);
+    }
+
+    @Test
+    void refusedWriteIsNoHarmWhileItsInputIsNotCommitted() throws Exception {
+        cluster.createTopic("orders", topic -> {});
+        cluster.clients().producer(String.class, String.class).send(new ProducerRecord<>("orders", "order-1"));
+        Map<String, String> config = Map.of("client.id", "mailer", "group.id", "mailer", "enable.auto.commit", "false");
+        Consumer<String, String> orders = cluster.clients().consumer(String.class, String.class, config);
+        orders.subscribe(List.of("orders"));
+        await("the order").pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> !orders.poll(
+                        Duration.ofMillis(50))
+                .isEmpty());
+        send(ofApplication(Map.of("retries", "0", "enable.idempotence", "false")), "a");
+        cluster.close();
+
+        Judgement judgement = habits.end();
+
+        assertThat(judgement.harms()).isEmpty();
+        assertThat(judgement.of(Kind.RISK)).singleElement().asString().contains("did not retry it");
     }
 
     private void send(Map<String, String> config, String... values) {

@@ -63,13 +63,13 @@ class RedeliveriesIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"classic", "consumer"})
-    void recordThatIsWrittenAgainIsAHarmAndTheGroupKeepsItsOffset(String protocol) {
+    void recordThatIsWrittenAgainIsADuplicateAndTheGroupKeepsItsOffset(String protocol) {
         Consumer<String, String> billing = consumer(protocol);
         onOrder(billing, this::bill, billing::commitSync);
 
-        String harm = "A repeated delivery of orders-0 offset 0 (key 7) to group [billing] wrote another record to"
+        String duplicate = "A repeated delivery of orders-0 offset 0 (key 7) to group [billing] wrote another record to"
                 + " bills.";
-        assertThat(judgeAnOrder().findings()).containsOnlyKeys(harm).allSatisfy((sentence, finding) -> {
+        assertThat(judgeAnOrder().findings()).containsOnlyKeys(duplicate).allSatisfy((sentence, finding) -> {
             assertThat(finding.kind()).isEqualTo(Kind.DUPLICATE);
             assertThat(finding.subject()).isEqualTo("The consumer of orders in group [billing]");
             assertThat(finding.cure()).contains("ignore duplicates");
@@ -172,6 +172,30 @@ class RedeliveriesIT {
 
         assertThat(judgement.harms()).isEmpty();
         assertThat(judgement.of(Kind.GAP)).singleElement().asString().contains("it also changes without a delivery");
+    }
+
+    @Test
+    void changeThatDoesNotReturnAfterAPauseIsNoHarm() {
+        Consumer<String, String> billing = consumer("classic");
+        AtomicInteger left = new AtomicInteger(-1);
+        onOrder(
+                billing,
+                () -> {
+                    if (left.get() < 0) {
+                        bill();
+                    } else if (left.getAndUpdate(count -> Math.max(0, count - 1)) > 0) {
+                        write("refused", "7");
+                    }
+                },
+                billing::commitSync);
+        producer.send(new ProducerRecord<>("orders", "7", "tea"));
+        cluster.group("billing").awaitCommitted("orders", 0, 1, Duration.ofMinutes(1));
+        left.set(2);
+
+        Judgement judgement = habits.end();
+
+        assertThat(judgement.harms()).isEmpty();
+        assertThat(judgement.of(Kind.GAP)).anyMatch(gap -> gap.contains("a delivery after a pause did not"));
     }
 
     @Test

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.clients.ClientConfig;
 import io.tidemark.settings.Habit;
-import io.tidemark.settings.NearMisses;
 import java.util.concurrent.CountDownLatch;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -55,15 +54,15 @@ class WorstMannersIT {
     }
 
     @Test
-    void harmFailsATestOnlyOnRequestAndARiskNever() {
+    void harmFailsATestAndARiskDoesNot() {
         InnerRun run = InnerRun.with(Habit.PROPERTY, "retriable-errors", Careless.class);
 
-        run.ended(2, 1, 0);
-        run.failedAt("losesAWriteAndAsksToFail", "has seen harm");
+        run.ended(1, 1, 0);
+        run.failedAt("losesAWrite", "has seen harm");
         assertThat(run.told())
                 .anyMatch(told -> told.contains("acks=1"))
                 .filteredOn(told -> told.contains("not sent again"))
-                .hasSize(2);
+                .hasSize(1);
     }
 
     static class Careless {
@@ -74,14 +73,7 @@ class WorstMannersIT {
         }
 
         @Test
-        @KafkaCluster(topics = @Topic(name = "mail"), nearMisses = NearMisses.FAIL)
-        void losesAWriteAndAsksToFail(
-                @ClientConfig({"retries=0", "enable.idempotence=false"}) Producer<String, String> producer) {
-            sendAndForget(producer);
-        }
-
-        @Test
-        @KafkaCluster(topics = @Topic(name = "mail"), nearMisses = NearMisses.FAIL)
+        @KafkaCluster(topics = @Topic(name = "mail"))
         void onlyTakesARisk(@ClientConfig("acks=1") Producer<String, String> producer) {
             sendAndForget(producer);
         }

@@ -79,7 +79,6 @@ final class ListenedTest {
             findings.accept(
                     Section.GAP.key(), "Near misses were not looked for, because the runner cannot repeat the test.");
         }
-
-        return !hasFailed && settings.nearMisses() == NearMisses.FAIL ? findings.damage() : List.of();
+        return hasFailed ? List.of() : findings.harms();
     }
 }

@@ -28,7 +28,8 @@ public record Observation(Section section, String sentence, Kind kind, String su
     static Observation of(String sentence, Judgement.Finding finding) {
         Section section =
                 switch (finding.kind()) {
-                    case DIFFERENT_ANSWER, DAMAGE, DUPLICATE -> Section.HARM;
+                    case DIFFERENT_ANSWER, DAMAGE -> Section.HARM;
+                    case DUPLICATE -> Section.REPEAT;
                     case RISK -> Section.RISK;
                     case OF_TEST -> Section.OF_TEST;
                     case GAP -> Section.GAP;

@@ -1,6 +1,5 @@
 package io.tidemark.junit5.manners;
 
-import io.tidemark.settings.NearMisses;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +20,7 @@ final class PlatformRun implements TestExecutionListener {
     private final Map<String, ListenedTest> running = new ConcurrentHashMap<>();
     private final List<String> failingHarms = new CopyOnWriteArrayList<>();
     private volatile @Nullable RunReport report;
+    private volatile @Nullable IllegalArgumentException invalidSetting;
     private volatile boolean hasEnded;
     private volatile boolean isInCharge;
 
@@ -49,6 +49,7 @@ final class PlatformRun implements TestExecutionListener {
             }
         } catch (IllegalArgumentException e) {
             ReportOutput.print("Tidemark: no habit applies. " + e.getMessage());
+            invalidSetting = e;
         }
         return false;
     }
@@ -92,7 +93,7 @@ final class PlatformRun implements TestExecutionListener {
         }
     }
 
-    /** Publishes the report. A listener cannot fail a test, so harm that is to fail the build fails the session. */
+    /** Publishes the report. A listener cannot fail a test, so harm fails the session, as an invalid setting does. */
     void end() {
         RunReport ended = report;
         hasEnded = true;
@@ -106,8 +107,13 @@ final class PlatformRun implements TestExecutionListener {
         }
         if (!failingHarms.isEmpty()) {
             // Gradle does not show the message of the error.
-            ReportOutput.print("Tidemark fails the run for this harm, because of " + NearMisses.PROPERTY + "=fail");
+            ReportOutput.print(
+                    "Tidemark fails the run for this harm, because the runner cannot fail the test that has shown it");
             throw TestFindings.failureOf(failingHarms);
+        }
+        IllegalArgumentException invalid = invalidSetting;
+        if (invalid != null) {
+            throw invalid;
         }
     }
 

@@ -4,6 +4,7 @@ package io.tidemark.junit5.manners;
 public enum Section {
     HARM("tidemark.harm", "Harm that was seen"),
     NEAR_MISS("near miss", "Harm that a second run has caused"),
+    REPEAT("tidemark.repeat", "Records that were written again, which at-least-once delivery allows"),
     RISK("tidemark.risk", "Risks that the traffic shows"),
     RECOVERY("tidemark.recovery", "Tests that fail after a redelivery, a rebalance or a retry"),
     TIMING("tidemark.timing", "Tests that rely on timing or offsets"),

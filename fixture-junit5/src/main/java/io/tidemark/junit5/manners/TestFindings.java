@@ -1,7 +1,6 @@
 package io.tidemark.junit5.manners;
 
 import io.tidemark.effects.Judgement;
-import io.tidemark.effects.Judgement.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -75,10 +74,10 @@ public final class TestFindings implements BiConsumer<String, String> {
         return hadHabits;
     }
 
-    /** Returns the harms that may fail a build. */
-    List<String> damage() {
+    /** Returns the harms, which fail the test. */
+    List<String> harms() {
         return observations().stream()
-                .filter(seen -> seen.kind() == Kind.DAMAGE)
+                .filter(seen -> seen.section() == Section.HARM)
                 .map(Observation::inOneLine)
                 .toList();
     }

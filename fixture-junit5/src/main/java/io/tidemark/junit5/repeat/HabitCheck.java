@@ -14,7 +14,6 @@ import io.tidemark.junit5.repeat.HabitSearch.Outcome;
 import io.tidemark.names.ProcessConsole;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.settings.Habit;
-import io.tidemark.settings.NearMisses;
 import io.tidemark.spi.TestRun;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,12 +41,11 @@ final class HabitCheck {
     private final List<Observation> harms = new ArrayList<>();
     private final Set<Habit> met = EnumSet.noneOf(Habit.class);
     private String evidenceOfFailure = "";
-    private boolean failsForHarm;
     private String lastProblem = "";
     private Duration spent = Duration.ZERO;
     private @Nullable FailureWithHabits failure;
 
-    private record Begun(Cluster cluster, JudgedHabits habits, NearMisses consequence) {}
+    private record Begun(Cluster cluster, JudgedHabits habits) {}
 
     HabitCheck(Repetitions repetitions, Set<Habit> habits) {
         this.repetitions = repetitions;
@@ -57,10 +55,10 @@ final class HabitCheck {
     }
 
     /** Gives a cluster the habits until {@link #judge}. */
-    synchronized void begin(Cluster cluster, NearMisses consequence) {
+    synchronized void begin(Cluster cluster) {
         if (!habits.isEmpty()) {
             repetitions.test().publishReportEntry(TestFindings.GIVEN, HabitSearch.names(habits));
-            begun.add(new Begun(cluster, JudgedHabits.on(cluster, habits), consequence));
+            begun.add(new Begun(cluster, JudgedHabits.on(cluster, habits)));
         }
     }
 
@@ -113,15 +111,13 @@ final class HabitCheck {
         Judgement judgement = each.habits().end();
         harms.addAll(TestFindings.publish(judgement, evidence::ofSubject, repetitions.test()::publishReportEntry));
         met.addAll(judgement.met());
-        failsForHarm |= each.consequence() == NearMisses.FAIL
-                && !judgement.of(Judgement.Kind.DAMAGE).isEmpty();
     }
 
-    /** Repeats a failed test, or fails one with harm if that was asked for. */
+    /** Repeats a failed test, or fails one that has passed in spite of harm. */
     synchronized void afterTest() {
         if (failure != null) {
             explain(failure);
-        } else if (failsForHarm) {
+        } else if (!harms.isEmpty()) {
             throw TestFindings.failureOf(
                     harms.stream().map(Observation::inOneLine).toList());
         }

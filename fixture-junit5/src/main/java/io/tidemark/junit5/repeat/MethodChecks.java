@@ -23,13 +23,13 @@ public final class MethodChecks {
      * @param clusters all clusters of the test in a fixed order, none of them with {@link NearMisses#DEFAULT}
      */
     public void around(Map<Cluster, NearMisses> clusters, TestRun.Body method) throws Throwable {
-        clusters.forEach(habits::begin);
+        clusters.keySet().forEach(habits::begin);
         habits.around(() -> nearMisses.around(clusters, method));
     }
 
     /** Adds a cluster that the test method starts. */
     public void onStart(Cluster cluster, NearMisses consequence) {
-        habits.begin(cluster, consequence);
+        habits.begin(cluster);
         nearMisses.skip(consequence);
     }
 

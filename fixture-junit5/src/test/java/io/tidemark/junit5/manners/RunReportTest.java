@@ -59,20 +59,20 @@ class RunReportTest {
 
     @Test
     void listenerIsOneFindingWithItsCuresItsTestsAndItsEvidence() {
-        Finding duplicate = new Finding(Kind.DUPLICATE, "The listener shop.Billing.bill", "Ignore duplicates.");
+        Finding damage = new Finding(Kind.DAMAGE, "The listener shop.Billing.bill", "Store the id.");
         for (int offset = 0; offset < 4; offset++) {
-            judge("t" + offset, Map.of("Offset " + offset + " was billed again.", duplicate));
+            judge("t" + offset, Map.of("Offset " + offset + " was billed again.", damage));
         }
-        judge("t4", Map.of("It charged again.", new Finding(Kind.DAMAGE, duplicate.subject(), "Store the id.")));
+        judge("t4", Map.of("It refused.", new Finding(Kind.DIFFERENT_ANSWER, damage.subject(), "Store the answer.")));
 
         assertThat(report.text().lines().skip(1).limit(8))
                 .containsExactly(
                         "Harm that was seen (1)",
                         "  - The listener shop.Billing.bill",
-                        "    It charged again.",
-                        "    Usual cure: Store the id.",
+                        "    It refused.",
+                        "    Usual cure: Store the answer.",
                         "    Offset 0 was billed again.",
-                        "    Usual cure: Ignore duplicates.",
+                        "    Usual cure: Store the id.",
                         "    Tests: t0, t1, t2 and 2 more",
                         "    Evidence: file:///build/findings/page.html");
         assertThat(report.page()).contains("t3: Offset 3 was billed again.", "href=\"findings/page.html\"");
@@ -90,7 +90,7 @@ class RunReportTest {
     }
 
     @Test
-    void differentAnswerComesFirstAndFailsNoBuild() {
+    void differentAnswerComesFirstAndAnEqualRepeatIsNoHarm() {
         add("a", Section.HARM, "charged twice");
         TestFindings findings = judge(
                 "b",
@@ -99,9 +99,12 @@ class RunReportTest {
                         "billed twice", new Finding(Kind.DUPLICATE, "", ""),
                         "lost", new Finding(Kind.DAMAGE, "", "")));
 
-        assertThat(report.text()).contains("Harm that was seen (4)\n  - refuses now\n");
+        assertThat(report.text())
+                .contains(
+                        "Harm that was seen (3)\n  - refuses now\n",
+                        "at-least-once delivery allows (1)\n  - billed twice\n");
         assertThat(report.page()).containsSubsequence("refuses now", "charged twice");
-        assertThat(findings.damage()).containsExactly("lost");
+        assertThat(findings.harms()).containsExactly("refuses now", "lost");
     }
 
     @Test

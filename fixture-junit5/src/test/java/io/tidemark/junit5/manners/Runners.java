@@ -6,7 +6,7 @@ import io.tidemark.Cluster;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.junit5.WithoutHabits;
-import io.tidemark.settings.NearMisses;
+import io.tidemark.settings.Habit;
 import java.io.File;
 import java.io.IOException;
 import java.net.URL;
@@ -61,13 +61,14 @@ public final class Runners {
         writes = label -> {};
         part("jupiter", () -> runJupiter(Declared.class, Idle.class));
         StartedClusters.offer(() -> false, manners -> findings -> findings.accept(Section.HARM.key(), "charged twice"));
-        for (String consequence : List.of("report", "fail")) {
-            System.setProperty(NearMisses.PROPERTY, consequence);
-            part("harm-" + consequence, () -> {
-                runEngine();
-                runTestNg();
-            });
-        }
+        part("harm", () -> {
+            runEngine();
+            runTestNg();
+            runJUnit4();
+        });
+        System.setProperty(Habit.PROPERTY, "wurst");
+        part("typo", Runners::runEngine);
+        System.clearProperty(Habit.PROPERTY);
     }
 
     private static void part(String name, Runnable run) {
@@ -111,7 +112,7 @@ public final class Runners {
                             .addTestEngines(new OneScenario())
                             .build())
                     .execute(LauncherDiscoveryRequestBuilder.request().build());
-        } catch (AssertionError e) {
+        } catch (AssertionError | IllegalArgumentException e) {
             System.out.println("The session has failed: " + e.getMessage());
         }
     }
@@ -121,6 +122,14 @@ public final class Runners {
         testNg.setTestClasses(new Class<?>[] {Undeclared.class});
         testNg.run();
         System.out.println("TestNG has failed: " + testNg.hasFailure());
+    }
+
+    private static void runJUnit4() {
+        try {
+            new RunUntilExit().around(Undeclared.class, "writes", List.of(), () -> {});
+        } catch (Throwable e) {
+            System.out.println("JUnit 4 has failed: " + e.getMessage());
+        }
     }
 
     private static long distanceOfTwoWrites(Cluster cluster) {

@@ -56,12 +56,19 @@ class RunnersIT {
     }
 
     @Test
-    void harmFailsARunOnlyOnRequest() {
-        assertThat(part("harm-report"))
-                .contains("charged twice", "TestNG has failed: false")
-                .doesNotContain("session has failed");
-        assertThat(part("harm-fail"))
-                .contains("TestNG has failed: true", "session has failed", "scenario: charged twice");
+    void harmFailsTheTestOrElseTheRun() {
+        assertThat(part("testng")).contains("TestNG has failed: false");
+        assertThat(part("harm"))
+                .contains(
+                        "TestNG has failed: true",
+                        "JUnit 4 has failed",
+                        "session has failed",
+                        "scenario: charged twice");
+    }
+
+    @Test
+    void unknownHabitFailsTheRun() {
+        assertThat(part("typo")).contains("session has failed: The manners of a cluster cannot be [wurst]");
     }
 
     @Test
