@@ -1,6 +1,7 @@
 package io.tidemark.chaos.numbered;
 
 import io.tidemark.Cluster;
+import io.tidemark.SilentKills;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.chaos.engine.instances.Instances;
@@ -234,6 +235,7 @@ public final class VerdictRun implements AutoCloseable {
         isNoticedLate = !isNoticedLate;
         if (isNoticedLate) {
             cluster.broker(brokerId).killSilently();
+            SilentKills.noticeSoon(cluster.broker(brokerId));
         } else {
             cluster.broker(brokerId).kill();
         }
