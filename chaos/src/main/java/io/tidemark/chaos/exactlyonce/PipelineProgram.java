@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterAddresses;
 import io.tidemark.chaos.engine.instances.Bypasses;
 import io.tidemark.chaos.engine.instances.RoutedConfig;
+import io.tidemark.chaos.engine.instances.WatchedInstance;
 import io.tidemark.chaos.gateway.BackOffClock;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.judge.report.Coverage;
@@ -17,7 +18,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Pipeline} as the judge runs it. */
-record PipelineProgram(Pipeline pipeline, Optional<Bypasses.Watched> watched) implements Program {
+record PipelineProgram(Pipeline pipeline, Optional<WatchedInstance> watched) implements Program {
     /** The topics and the group for {@link Pipeline.Instance}. */
     record Work(String input, String output, String group) {
         static final Work UNKNOWN = new Work("", "", "");
@@ -27,7 +28,8 @@ record PipelineProgram(Pipeline pipeline, Optional<Bypasses.Watched> watched) im
         @Override
         public InetSocketAddress addressOf(String name, String host, int port) {
             InetSocketAddress proxy = gateway.addressOf(name, host, port);
-            Bypasses.of(run).ifPresent(bypasses -> bypasses.onRoute(proxy));
+            Bypasses.of(run)
+                    .ifPresent(bypasses -> bypasses.onRoute(InetSocketAddress.createUnresolved(host, port), proxy));
             logins.onRoute(name, host, port, proxy);
             return proxy;
         }
@@ -35,6 +37,7 @@ record PipelineProgram(Pipeline pipeline, Optional<Bypasses.Watched> watched) im
         @Override
         public void onDatabase(String name, String url, @Nullable String user, @Nullable String password) {
             logins.add(name, url, user, password);
+            Bypasses.of(run).ifPresent(bypasses -> bypasses.onDatabase(name));
         }
 
         @Override
@@ -83,7 +86,8 @@ record PipelineProgram(Pipeline pipeline, Optional<Bypasses.Watched> watched) im
                         work,
                         new Routed(scope, gateway, logins)));
                 return new PipelineProgram(
-                        pipeline, Bypasses.of(scope).map(bypasses -> bypasses.watch(gateway, pipeline.isProcess())));
+                        pipeline,
+                        Bypasses.of(scope).flatMap(bypasses -> bypasses.watch(gateway, pipeline.isProcess())));
             }
 
             @Override
@@ -94,10 +98,16 @@ record PipelineProgram(Pipeline pipeline, Optional<Bypasses.Watched> watched) im
     }
 
     /** Returns an instance that connects without a gateway. */
-    static Program direct(Cluster cluster, int number, RoutedConfig.Routes routes, Pipeline.Factory pipelines) {
+    static Program direct(
+            Cluster cluster,
+            int number,
+            RoutedConfig.Routes routes,
+            Pipeline.Factory pipelines,
+            WatchedInstance watched) {
         return new PipelineProgram(
-                pipelines.create(instance(cluster, cluster.bootstrapServers(), number, Work.UNKNOWN, routes)),
-                Optional.empty());
+                watched.call(() ->
+                        pipelines.create(instance(cluster, cluster.bootstrapServers(), number, Work.UNKNOWN, routes))),
+                Optional.of(watched));
     }
 
     private static Pipeline.Instance instance(
@@ -115,20 +125,17 @@ record PipelineProgram(Pipeline pipeline, Optional<Bypasses.Watched> watched) im
 
     @Override
     public void start() {
-        pipeline.start();
-        watched.ifPresent(Bypasses.Watched::onStarted);
+        watched.ifPresentOrElse(instance -> instance.start(pipeline::start), pipeline::start);
     }
 
     @Override
     public void stop() {
-        watched.ifPresent(Bypasses.Watched::onEnding);
-        pipeline.stop();
+        watched.ifPresentOrElse(instance -> instance.end(pipeline::stop), pipeline::stop);
     }
 
     @Override
     public void kill() {
-        watched.ifPresent(Bypasses.Watched::onEnding);
-        pipeline.kill();
+        watched.ifPresentOrElse(instance -> instance.end(pipeline::kill), pipeline::kill);
     }
 
     @Override

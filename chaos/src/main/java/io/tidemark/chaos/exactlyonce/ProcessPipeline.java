@@ -41,6 +41,7 @@ final class ProcessPipeline implements Pipeline {
     private boolean restarts = true;
     private boolean isEnding;
     private boolean hasEnded;
+    private boolean isFailureThrown;
     private @Nullable String failure;
 
     private ProcessPipeline(String name, Launcher launcher) {
@@ -99,6 +100,7 @@ final class ProcessPipeline implements Pipeline {
     /** @throws IllegalStateException if the program exited too often and is not restarted any more */
     synchronized void requireRunning() {
         if (failure != null) {
+            isFailureThrown = true;
             throw new IllegalStateException(failure);
         }
     }
@@ -159,7 +161,7 @@ final class ProcessPipeline implements Pipeline {
         LOG.warn(message);
     }
 
-    /** @throws IllegalStateException if the program does not end */
+    /** @throws IllegalStateException if the program does not end, or was given up and no caller has learned of that */
     @Override
     public void stop() {
         RunningProgram ending = endSupervision();
@@ -172,6 +174,14 @@ final class ProcessPipeline implements Pipeline {
             Thread.currentThread().interrupt();
         } finally {
             kill();
+        }
+        requireNoUnknownFailure();
+    }
+
+    /** A test that expects no output would pass without its application. */
+    private synchronized void requireNoUnknownFailure() {
+        if (!isFailureThrown) {
+            requireRunning();
         }
     }
 

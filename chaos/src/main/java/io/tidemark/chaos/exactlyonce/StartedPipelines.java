@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.chaos.engine.instances.RoutedConfig;
+import io.tidemark.chaos.engine.instances.WatchedInstance;
 import io.tidemark.chaos.gateway.Exchange;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
@@ -32,6 +33,7 @@ final class StartedPipelines implements ReplayedApplication, RoutedConfig.Routes
     private final List<Pipeline.Factory> pipelines = new CopyOnWriteArrayList<>();
     private final DatabaseLogins routes = new DatabaseLogins(Map.of());
     private final Map<String, DatabaseLogins.Login> logins = new ConcurrentHashMap<>();
+    private final Map<InetSocketAddress, InetSocketAddress> given = new ConcurrentHashMap<>();
     private @Nullable Gateway gateway;
 
     /** True if it was started before the test method, and so may be needed after it. */
@@ -50,11 +52,23 @@ final class StartedPipelines implements ReplayedApplication, RoutedConfig.Routes
             isOfOthers = !all.isRecorded();
         }
         pipelines.add(factory);
-        return PipelineProgram.direct(ownScope.cluster(), number, this, factory);
+        return direct(number, factory);
+    }
+
+    private Program direct(int number, Pipeline.Factory factory) {
+        WatchedInstance watched = WatchedInstance.direct(given);
+        all.onInstance(watched);
+        return PipelineProgram.direct(ownScope.cluster(), number, this, factory, watched);
     }
 
     @Override
-    public synchronized InetSocketAddress addressOf(String name, String host, int port) {
+    public InetSocketAddress addressOf(String name, String host, int port) {
+        InetSocketAddress address = routeTo(name, host, port);
+        given.put(InetSocketAddress.createUnresolved(host, port), address);
+        return address;
+    }
+
+    private synchronized InetSocketAddress routeTo(String name, String host, int port) {
         if (isOfOthers || !all.isRecorded()) {
             return new InetSocketAddress(host, port);
         }
@@ -142,9 +156,7 @@ final class StartedPipelines implements ReplayedApplication, RoutedConfig.Routes
         @Override
         public void close() {
             for (Pipeline.Factory factory : pipelines) {
-                deployment.start(
-                        TestReplays.programsOf(factory, ownScope, routes),
-                        number -> PipelineProgram.direct(ownScope.cluster(), number, StartedPipelines.this, factory));
+                deployment.start(TestReplays.programsOf(factory, ownScope, routes), number -> direct(number, factory));
             }
         }
     }

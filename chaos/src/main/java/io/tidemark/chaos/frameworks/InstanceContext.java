@@ -5,6 +5,7 @@ import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.engine.instances.ScheduledTasks;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.gateway.BackOffClock;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -95,8 +96,22 @@ public final class InstanceContext {
         routes.onDatabase(name, url, user, password);
     }
 
-    /** @param ports finds the ports that get metrics or traces past the proxy. It is called only if such connections are watched */
-    public void onTelemetry(Supplier<Stream<Integer>> ports) {
-        routes.scope().flatMap(Bypasses::of).ifPresent(watch -> ports.get().forEach(watch::onTelemetry));
+    /** @param servers finds those of telemetry, registries and token issuers. It is called only if connections are watched */
+    public void onInfrastructure(Supplier<Stream<InetSocketAddress>> servers) {
+        bypasses().ifPresent(watch -> servers.get().forEach(watch::onInfrastructure));
+    }
+
+    /** Notes a server that the user keeps off the proxy. */
+    public void onDirect(InetSocketAddress server) {
+        bypasses().ifPresent(watch -> watch.onDirect(server));
+    }
+
+    /** Notes a service whose address could not be replaced. */
+    public void onUnrouted(String service, String reason) {
+        bypasses().ifPresent(watch -> watch.onUnrouted(service, reason));
+    }
+
+    private Optional<Bypasses> bypasses() {
+        return routes.scope().flatMap(Bypasses::of);
     }
 }

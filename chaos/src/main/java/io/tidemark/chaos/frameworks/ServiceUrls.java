@@ -6,15 +6,20 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
-import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Recognizes the addresses of services among the settings of an application, and replaces them. */
 public final class ServiceUrls {
     private static final Pattern LOCAL = Pattern.compile(
             "(?:http|redis|mongodb|amqp)://(?:[^/?#@]*@)?(?<host>localhost|127\\.0\\.0\\.1|\\[::1]):(?<port>\\d{1,5})(?:[/?#][^,\\s]*)?");
+    private static final Pattern SERVER = Pattern.compile(
+            "(?:(?<scheme>https?)://(?:[^/?#@]*@)?)?(?<host>[\\w.-]+|\\[[^]]+])(?::(?<port>\\d{1,5}))?(?:[/?#].*)?");
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+    private static final int MAX_PORT = 65_535;
 
     private ServiceUrls() {}
 
@@ -37,10 +42,19 @@ public final class ServiceUrls {
         }
     }
 
-    /** Returns the port of a URL on this machine. */
-    public static Optional<Integer> portOf(String text) {
-        Matcher url = LOCAL.matcher(text);
-        return url.matches() ? Optional.of(Integer.valueOf(url.group("port"))) : Optional.empty();
+    /** Returns the servers of a list of HTTP URLs, or of {@code host:port}. Any other text has none. */
+    public static Stream<InetSocketAddress> serversOf(String text) {
+        return Stream.of(text.split(",", -1))
+                .map(one -> SERVER.matcher(one.strip()))
+                .filter(url -> url.matches() && (url.group("scheme") != null || url.group("port") != null))
+                .flatMap(url -> {
+                    int port = url.group("port") != null
+                            ? Integer.parseInt(url.group("port"))
+                            : url.group("scheme").equals("https") ? HTTPS_PORT : HTTP_PORT;
+                    return port > MAX_PORT
+                            ? Stream.empty()
+                            : Stream.of(InetSocketAddress.createUnresolved(url.group("host"), port));
+                });
     }
 
     /** Returns the URL of a service with another host and port. */

@@ -66,6 +66,7 @@ public final class Gateway {
     private final Map<Link, Timer> idleAfterCut = new HashMap<>();
     private final ServicePorts services = new ServicePorts(this);
     private final InstanceThreads threads = new InstanceThreads();
+    private final GatewayActivity activity = new GatewayActivity();
     private final String bootstrapServers;
     private @Nullable MetadataResponse lastMetadata;
     private @Nullable SessionCleanup endings;
@@ -112,6 +113,11 @@ public final class Gateway {
     /** Returns the threads of the instance. Thread-safe. */
     public InstanceThreads threads() {
         return threads;
+    }
+
+    /** Thread-safe. */
+    public GatewayActivity activity() {
+        return activity;
     }
 
     /** Returns the ports that lead to brokers. Thread-safe. */

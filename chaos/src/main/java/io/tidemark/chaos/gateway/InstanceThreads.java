@@ -30,8 +30,6 @@ public final class InstanceThreads {
 
     private volatile boolean isClosed;
 
-    InstanceThreads() {}
-
     /**
      * Runs code of the application in the calling thread, which belongs to the instance meanwhile. The code may read the
      * test's thread-local values, and Spring Boot recognizes a test by the stack.

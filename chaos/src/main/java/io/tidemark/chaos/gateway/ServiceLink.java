@@ -62,9 +62,11 @@ final class ServiceLink implements Exchange.Connection, Conversation.Observer {
         Conversation conversation;
         try {
             server.connect(new InetSocketAddress(service.host(), service.port()), Gateways.CONNECT_TIMEOUT_MS);
+            gateway.activity().onReached(service.name());
             conversation = new Conversation(wire(client, server, toServer), wire(server, client, toClient), this);
         } catch (IOException e) {
             if (!client.isClosed()) {
+                gateway.activity().onUnreached(service.name());
                 LOG.warn(
                         "Instance {} cannot reach {} at {}:{}: {}",
                         gateway.instance(),

@@ -41,6 +41,7 @@ final class ClusterReplayDriver implements ReplayDriver {
     private final ClusterCopies copies;
     private final OutcomeReader outcomes;
     private final StoreChanges storeChanges;
+    private final UnproxiedWrites unproxied;
     private final Lag lag = new Lag();
     private @Nullable RunningCopy run;
     private @Nullable ObservedApplication view;
@@ -58,6 +59,7 @@ final class ClusterReplayDriver implements ReplayDriver {
     private boolean isFirst = true;
     private int firstCall;
     private long lookNanos;
+    private long watchNanos;
     private long workNanos;
     private long work;
     private long preparations;
@@ -69,7 +71,9 @@ final class ClusterReplayDriver implements ReplayDriver {
             Supplier<Cluster> copyAtEnd,
             StoreChanges storeChanges,
             Set<String> ignored,
-            SharedSteps shared) {
+            SharedSteps shared,
+            UnproxiedWrites unproxied) {
+        this.unproxied = unproxied;
         this.environment = environment;
         this.burst = burst;
         this.copies = copies;
@@ -232,6 +236,11 @@ final class ClusterReplayDriver implements ReplayDriver {
             backlog = backlogOf(now);
             lookNanos = SystemTime.nanos();
         }
+        if (isIdle && now.hasOutcome() && SystemTime.hasPassed(IDLE, watchNanos)) {
+            // An application that seems idle may be retrying past the proxy.
+            unproxied.requireNoneOutsideRun();
+            watchNanos = SystemTime.nanos();
+        }
         work = done;
         faults.onLook(traffic);
         boolean isReady = now.instances.running().stream()
@@ -257,6 +266,7 @@ final class ClusterReplayDriver implements ReplayDriver {
         outcomeStart.awaitRest(now);
         environment.guard().beforeInput();
         requirePrepared(false);
+        unproxied.beforeInput();
         firstCall = outcomeStart.begin(now);
         beginNanos = SystemTime.nanos();
         now.services.onInput();
@@ -314,6 +324,7 @@ final class ClusterReplayDriver implements ReplayDriver {
 
     @Override
     public void restart() {
+        unproxied.requireNoneOutsideRun();
         run().instances.restartAll();
         work = -1;
     }
@@ -337,6 +348,7 @@ final class ClusterReplayDriver implements ReplayDriver {
         }
         now.instances.stopAll();
         now.traffic.gateways().requireAlive();
+        unproxied.requireNone();
         requirePrepared(true);
         now.waits.until(Timing.MOMENT, () -> now.logs.partitions().stream()
                 .allMatch(partition -> partition.highWatermark().equals(partition.lastStableOffset())));
@@ -365,6 +377,7 @@ final class ClusterReplayDriver implements ReplayDriver {
         lastTraffic = Optional.empty();
         open("without input, from the end of the burst", burst.end().stores(), copyAtEnd);
         RunningCopy now = run();
+        unproxied.beforeInput();
         now.beginOutcome(true);
         view().countTimerRuns(environment.patience().toMillis());
         now.waits.until(most, () -> {

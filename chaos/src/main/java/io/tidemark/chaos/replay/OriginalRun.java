@@ -2,6 +2,7 @@ package io.tidemark.chaos.replay;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
+import io.tidemark.chaos.engine.instances.SocketWatch;
 import io.tidemark.chaos.judge.restore.Checkpoint;
 import io.tidemark.chaos.judge.restore.SavedStores;
 import io.tidemark.chaos.time.SystemTime;
@@ -36,6 +37,9 @@ final class OriginalRun implements AutoCloseable {
 
     /** Each store as it was when it was added. */
     final Checkpoint beforeTest = stores.save();
+
+    /** Goes on in the replays. */
+    final SocketWatch sockets;
 
     private final Thread testThread = Thread.currentThread();
     private final Cluster cluster;
@@ -77,9 +81,14 @@ final class OriginalRun implements AutoCloseable {
 
     OriginalRun(Cluster cluster) {
         this.cluster = cluster;
+        this.sockets = new SocketWatch(cluster);
+        sockets.begin();
         this.listening = ClusterAccount.beforeEachWriteOfClient(cluster, this::beforeWrite);
         this.listeningToCommits = ClusterAccount.beforeEachCommit(cluster, this::beforeCommit);
-        this.listeningToDeliveries = ClusterAccount.beforeEachDelivery(cluster, this::beforeDelivery);
+        this.listeningToDeliveries = ClusterAccount.beforeEachDelivery(cluster, () -> {
+            beforeDelivery();
+            sockets.onDeliveryInTest();
+        });
         if (listening.isEmpty()) {
             refuse("its brokers do not run in this JVM. Run it without tidemark.backend");
         }
@@ -209,6 +218,7 @@ final class OriginalRun implements AutoCloseable {
         listeningToCommits.run();
         listeningToDeliveries.run();
         StartedApplications.of(cluster).recordings().remove(this);
+        sockets.close();
         stores.close();
     }
 }

@@ -2,8 +2,10 @@ package io.tidemark.chaos.replay;
 
 import io.tidemark.Cluster;
 import io.tidemark.HabitControl;
+import io.tidemark.chaos.engine.instances.WatchedInstance;
 import io.tidemark.chaos.judge.replay.ReplayedApplication;
 import io.tidemark.chaos.judge.restore.SavedStores;
+import io.tidemark.chaos.time.SystemTime;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -12,6 +14,7 @@ import java.util.function.Consumer;
 public final class StartedApplications {
     private final List<ReplayedApplication> running = new CopyOnWriteArrayList<>();
     private final List<OriginalRun> recordings = new CopyOnWriteArrayList<>();
+    private final List<WatchedInstance> instances = new CopyOnWriteArrayList<>();
 
     private StartedApplications() {}
 
@@ -25,6 +28,18 @@ public final class StartedApplications {
 
     public void remove(ReplayedApplication application) {
         running.remove(application);
+    }
+
+    public void onInstance(WatchedInstance instance) {
+        instances.removeIf(earlier -> earlier.hasEndedAt(SystemTime.now()));
+        instances.add(instance);
+    }
+
+    /** Returns the instances that have not ended. */
+    List<WatchedInstance> instances() {
+        return instances.stream()
+                .filter(instance -> !instance.hasEndedAt(SystemTime.now()))
+                .toList();
     }
 
     /** Returns true while a test on this cluster is recorded. */

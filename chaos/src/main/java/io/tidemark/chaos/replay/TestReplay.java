@@ -3,10 +3,12 @@ package io.tidemark.chaos.replay;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterRecording;
+import io.tidemark.TestMistakes;
 import io.tidemark.broker.disk.TemporaryFolder;
 import io.tidemark.chaos.engine.TrialLoop;
 import io.tidemark.chaos.engine.instances.ScheduledTasks;
 import io.tidemark.chaos.engine.instances.SupervisedWaits;
+import io.tidemark.chaos.engine.instances.WatchedInstance;
 import io.tidemark.chaos.engine.report.RunOutput;
 import io.tidemark.chaos.engine.traffic.Timing;
 import io.tidemark.chaos.judge.exact.Expectation;
@@ -29,6 +31,7 @@ import io.tidemark.chaos.replay.report.BurstReport;
 import io.tidemark.chaos.replay.report.TestReport;
 import io.tidemark.chaos.stores.LastRestore;
 import io.tidemark.chaos.stores.StoreGuard;
+import io.tidemark.errors.Mistake;
 import io.tidemark.secrets.Secrets;
 import io.tidemark.spi.TestReplayer;
 import io.tidemark.spi.TestReplayer.Demands;
@@ -108,10 +111,12 @@ final class TestReplay {
             try (RunScope scope = new RunScope(cluster, true);
                     TemporaryFolder folder = TemporaryFolder.create(Path.of(System.getProperty("java.io.tmpdir")));
                     LastRestore unused = new LastRestore(own.stores, guard, terms.progress()::note)) {
+                List<WatchedInstance> started = StartedApplications.of(cluster).instances();
                 applications.forEach(application -> application.pause(scope));
+                own.sockets.onEndOfTest(started);
                 paused.addAll(reading);
                 paused.removeAll(readingGroups());
-                playBursts(name, scope, folder.path(), logins, guard);
+                prepareAndPlay(name, scope, folder.path(), logins, guard);
             } finally {
                 // Only the last restore finds what is not undone.
                 results.forEach(result -> result.guarantees().reliedOn().addAll(own.stores.reliedOn()));
@@ -158,7 +163,7 @@ final class TestReplay {
                 .collect(Collectors.toSet());
     }
 
-    private void playBursts(String name, RunScope scope, Path folder, DatabaseLogins logins, StoreGuard guard) {
+    private void prepareAndPlay(String name, RunScope scope, Path folder, DatabaseLogins logins, StoreGuard guard) {
         List<Moment> moments = own.end();
         if (!own.obstacle().isEmpty()) {
             throw new CannotReplay(own.obstacle());
@@ -190,6 +195,30 @@ final class TestReplay {
                 new HashSet<>(),
                 new HashSet<>(),
                 (one, other) -> !own.stores.changes(one, other).isEmpty());
+        UnproxiedWrites unproxied = new UnproxiedWrites(scope, own.sockets, waived, this::onChangePastProxy);
+        try (Finish unused = unproxied::requireNone) {
+            playBursts(name, records, timeline, recording, folder, environment, unproxied);
+        } finally {
+            unproxied.addTo(results, ignored, storeChanges.writtenAtStart());
+        }
+        ineffective.removeFrom(results);
+    }
+
+    /** A test with {@code @Replay} fails for each obstacle. Any other must fail for this one too. */
+    private void onChangePastProxy(String change) {
+        if (test.demands().isEmpty()) {
+            TestMistakes.of(cluster).report(new Mistake("The replays have ended:", change));
+        }
+    }
+
+    private void playBursts(
+            String name,
+            OriginalRecords records,
+            Burst.Timeline timeline,
+            ClusterRecording recording,
+            Path folder,
+            ReplayEnvironment environment,
+            UnproxiedWrites unproxied) {
         Supplier<Cluster> copyAtEnd = () -> recording.open(recording.length(), Cluster.Builder::start);
         Predicate<Sent> mayBeInput = any -> true;
         int next = 0;
@@ -206,7 +235,7 @@ final class TestReplay {
             Set<String> writtenAtStart = Set.copyOf(storeChanges.writtenAtStart());
             try (ClusterCopies copies = new ClusterCopies(
                     recording, burst.start().time(), records.firstOffsets(), folder.resolve("copy.zip"))) {
-                play(name, burst, search, copies, copyAtEnd, environment);
+                play(name, burst, search, copies, copyAtEnd, environment, unproxied);
                 timeline.ofApplication().addAll(burst.authorship().repeated());
                 mayBeInput = burst::mayBeInput;
                 next += burst.input().isEmpty() ? 1 : burst.length();
@@ -222,10 +251,6 @@ final class TestReplay {
                 }
             }
         }
-        UnproxiedWrites.addTo(results, scope, ignored, storeChanges.writtenAtStart());
-        ineffective.removeFrom(
-                results,
-                test.demands().filter(demands -> !demands.notSeen().isEmpty()).isPresent());
     }
 
     private void play(
@@ -234,13 +259,14 @@ final class TestReplay {
             BurstSearch search,
             ClusterCopies copies,
             Supplier<Cluster> copyAtEnd,
-            ReplayEnvironment environment) {
+            ReplayEnvironment environment,
+            UnproxiedWrites unproxied) {
         SharedSteps shared = new SharedSteps(
                 firstTests,
                 applications.stream().map(ReplayedApplication::identity).toList(),
                 test.demands().isEmpty());
-        ClusterReplayDriver driver =
-                new ClusterReplayDriver(environment, burst, copies, copyAtEnd, storeChanges, ignored, shared);
+        ClusterReplayDriver driver = new ClusterReplayDriver(
+                environment, burst, copies, copyAtEnd, storeChanges, ignored, shared, unproxied);
         ReplaySequence loop = new ReplaySequence(driver, waits, test.patience().toMillis(), ignored);
         try (Finish unused = driver::abandon) {
             if (!hasEffect(burst, search, driver, loop)) {

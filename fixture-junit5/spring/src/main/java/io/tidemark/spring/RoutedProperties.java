@@ -1,7 +1,7 @@
 package io.tidemark.spring;
 
 import io.tidemark.chaos.frameworks.ServiceUrls;
-import java.net.URL;
+import java.net.InetSocketAddress;
 import java.util.AbstractMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -41,9 +41,11 @@ final class RoutedProperties {
             ".*(bootstrap(servers?|address(es)?)|kafka(servers?|hosts?|url|address|.*(broker(s|list)?|bootstrap)))\\d*");
     private static final Pattern URL = Pattern.compile("(?!spring(flyway|liquibase)).*ur[il]s?\\d*");
 
+    private static final Pattern INFRASTRUCTURE =
+            Pattern.compile("(management|otel|eureka|springcloudconfig).*|.*(schemaregistry|apicurio|issuer).*");
+
     /** Schemas, telemetry and discovery are no steps of an application, and an issuer or an origin is compared as text. */
-    private static final Pattern NO_SERVICE = Pattern.compile(
-            "(management|otel|eureka|springcloudconfig|springdoc|tidemark).*|.*(schemaregistry|apicurio|issuer|origins).*");
+    private static final Pattern NO_SERVICE = Pattern.compile(INFRASTRUCTURE + "|(springdoc|tidemark).*|.*origins.*");
 
     private final ConfigurableEnvironment environment;
     private final KafkaRoutes kafka;
@@ -99,15 +101,16 @@ final class RoutedProperties {
                 .forEach(environment.getPropertySources()::remove);
     }
 
-    /** Returns the ports on this machine that the settings of telemetry name. They get no route. */
-    static Stream<Integer> telemetryPorts(ConfigurableEnvironment environment) {
+    /** Returns the servers that the settings of telemetry, registries and token issuers name. They get no route. */
+    static Stream<InetSocketAddress> infrastructure(ConfigurableEnvironment environment) {
         return environment.getPropertySources().stream()
                 .flatMap(source -> source instanceof EnumerablePropertySource<?> listed
                         ? Stream.of(listed.getPropertyNames())
-                                .filter(key -> uniform(key).matches("(management|otel).*"))
+                                .filter(key ->
+                                        INFRASTRUCTURE.matcher(uniform(key)).matches())
                                 .map(key -> environment.resolvePlaceholders(String.valueOf(listed.getProperty(key))))
                         : Stream.empty())
-                .flatMap(url -> ServiceUrls.portOf(url.strip()).stream());
+                .flatMap(ServiceUrls::serversOf);
     }
 
     private void request(String name, String list) {

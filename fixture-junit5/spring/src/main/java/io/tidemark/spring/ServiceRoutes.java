@@ -1,5 +1,6 @@
 package io.tidemark.spring;
 
+import io.tidemark.chaos.frameworks.InstanceContext;
 import io.tidemark.chaos.frameworks.ServiceUrls;
 import java.net.InetSocketAddress;
 import java.net.URL;
@@ -12,7 +13,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,7 +32,7 @@ final class ServiceRoutes {
 
     private final Router router;
     private final boolean findsServices;
-    private final Predicate<String> avoidsTls;
+    private final InstanceContext outside;
     private final Set<String> finalAddresses = ConcurrentHashMap.newKeySet();
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
@@ -43,8 +43,8 @@ final class ServiceRoutes {
     }
 
     /** @param findsServices true if embedded databases and local HTTP services are rerouted too */
-    ServiceRoutes(Router router, boolean findsServices, Predicate<String> avoidsTls) {
-        this.avoidsTls = avoidsTls;
+    ServiceRoutes(Router router, boolean findsServices, InstanceContext outside) {
+        this.outside = outside;
         this.findsServices = findsServices;
         this.router = router;
     }
@@ -52,6 +52,7 @@ final class ServiceRoutes {
     /** Leaves these addresses as they are. */
     void keep(Set<String> direct) {
         finalAddresses.addAll(direct);
+        direct.stream().flatMap(ServiceUrls::serversOf).forEach(outside::onDirect);
     }
 
     boolean findsServices() {
@@ -88,7 +89,7 @@ final class ServiceRoutes {
                 : NEXT_URL.splitAsStream(text.strip())
                         .map(url -> reroutedUrl(name, url, route))
                         .collect(Collectors.joining(","));
-        return !changes.contains(true) ? text : avoidsTls.test(name) ? ServiceUrls.withoutOptionalTls(other) : other;
+        return !changes.contains(true) ? text : outside.avoidsTls(name) ? ServiceUrls.withoutOptionalTls(other) : other;
     }
 
     private static String reroutedUrl(String name, String url, BiFunction<String, Integer, InetSocketAddress> route) {
@@ -134,6 +135,7 @@ final class ServiceRoutes {
 
     void leave(String name, String reason) {
         if (warned.add(name)) {
+            outside.onUnrouted(name, reason);
             LOG.warn("The address of {} stays as it is, so no fault reaches it. {}", name, reason);
         }
     }

@@ -158,7 +158,7 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
                             state);
             running = new Running(context, StoppedListeners.in(context), state);
             ServiceBeans.announce(context, outside);
-            outside.onTelemetry(() -> RoutedProperties.telemetryPorts(context.getEnvironment()));
+            outside.onInfrastructure(() -> RoutedProperties.infrastructure(context.getEnvironment()));
         } catch (RuntimeException | Error e) {
             FileSystemUtils.deleteRecursively(state.toFile());
             throw e;

@@ -44,7 +44,7 @@ final class Wiring implements BeanPostProcessor, PriorityOrdered {
             databases.addTo(context);
         }
         ConfigurableEnvironment environment = context.getEnvironment();
-        ServiceRoutes services = new ServiceRoutes(router, databases != null, InstanceContext.of(instance)::avoidsTls);
+        ServiceRoutes services = new ServiceRoutes(router, databases != null, InstanceContext.of(instance));
         BeforeDefinitions.add(context, () -> {
             try {
                 Set<String> direct = directAddresses(environment);

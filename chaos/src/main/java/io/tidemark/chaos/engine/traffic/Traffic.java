@@ -295,6 +295,7 @@ public final class Traffic implements Interceptor {
         List<Journal.Delivery> fetched = instance.reader.fetched(exchange);
         if (!fetched.isEmpty()) {
             fetches++;
+            exchange.gateway().activity().onDelivery();
             starts.onFetch(instance.stage);
             fetched.forEach(delivery -> journal.onDelivery(exchange.gateway().instance(), delivery));
             fetched.forEach(delivery -> deliveries.onDelivery(exchange, delivery));

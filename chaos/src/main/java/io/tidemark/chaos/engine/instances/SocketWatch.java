@@ -1,0 +1,307 @@
+package io.tidemark.chaos.engine.instances;
+
+import io.tidemark.Cluster;
+import io.tidemark.ClusterAddresses;
+import io.tidemark.chaos.engine.sockets.Peer;
+import io.tidemark.chaos.engine.sockets.Reactions;
+import io.tidemark.chaos.engine.sockets.SocketWrites;
+import io.tidemark.chaos.engine.sockets.SocketWrites.Start;
+import io.tidemark.chaos.engine.sockets.SocketWrites.Write;
+import io.tidemark.chaos.engine.sockets.SocketWrites.Writer;
+import io.tidemark.chaos.gateway.Gateway;
+import io.tidemark.chaos.gateway.GatewayActivity;
+import io.tidemark.chaos.time.SystemTime;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the servers to which an application writes without its gateway, among all writes of this JVM to sockets. Thread-safe.
+ *
+ * <table>
+ *   <caption>Whose a write is</caption>
+ *   <tr><td>a thread of a running instance<td>the application's
+ *   <tr><td>a thread of the fixture or of a test, or one that answers callers, as in a stub<td>not the application's
+ *   <tr><td>any other thread, such as that of a shared pool<td>the application's if the writes to that server {@linkplain Reactions react}
+ *       to its input. While no other test runs, it is enough that a task with code of the project writes there, and nobody does while the
+ *       application has no input. The real address of a routed service is left to the test
+ * </table>
+ */
+public final class SocketWatch implements AutoCloseable {
+    private static final Pattern OF_FIXTURE = Pattern.compile("(tidemark|exactly-once)-");
+    private static final Pattern URL_PORT = Pattern.compile("https?://[^/]+:(\\d+)");
+
+    private final Cluster cluster;
+    private final TestThreads tests = new TestThreads();
+    private final List<WatchedInstance> instances = new CopyOnWriteArrayList<>();
+    private final List<Collection<Integer>> gatewayPorts = new CopyOnWriteArrayList<>();
+    private final Set<Integer> fixturePorts = ConcurrentHashMap.newKeySet();
+    private final Set<InetSocketAddress> routed = ConcurrentHashMap.newKeySet();
+    private final Map<Connection, Writes> connections = new LinkedHashMap<>();
+    private final Set<Writer> clientsOfCluster = new HashSet<>();
+    private final GatewayActivity inTest = new GatewayActivity();
+    private final Instant since = SystemTime.now();
+    private volatile Optional<Instant> endOfTest = Optional.empty();
+    private volatile boolean isOfFramework;
+    private @Nullable SocketWrites recording;
+    private @Nullable Throwable failure;
+
+    /** A server to which the application writes without its gateway, and a thread that has done so. */
+    public record Bypass(Peer server, String thread) {
+        @Override
+        public String toString() {
+            return server + " (thread " + thread + ")";
+        }
+    }
+
+    private record Connection(Writer thread, Peer peer) {}
+
+    private static final class Writes {
+        final List<Instant> times = new ArrayList<>();
+        boolean isOfTask;
+    }
+
+    /** Call it in the thread of the test. */
+    public SocketWatch(Cluster cluster) {
+        this.cluster = cluster;
+        // The schema registry is a part of the fixture.
+        cluster.services()
+                .all()
+                .forEach(service -> service.clientConfig().values().forEach(value -> URL_PORT.matcher(value)
+                        .results()
+                        .forEach(url -> fixturePorts.add(Integer.valueOf(url.group(1))))));
+    }
+
+    /** Begins to record, unless it has. */
+    public synchronized void begin() {
+        if (recording != null || failure != null) {
+            return;
+        }
+        ClassLoader project = Objects.requireNonNullElse(
+                Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader());
+        try {
+            // The threads of the recorder must not count as those of an instance.
+            recording = CompletableFuture.supplyAsync(
+                            () -> new SocketWrites(project),
+                            task -> new Thread(null, task, "tidemark-recorder", 0, false).start())
+                    .join();
+        } catch (CompletionException e) {
+            failure = e.getCause();
+        }
+    }
+
+    WatchedInstance watch(Gateway gateway) {
+        begin();
+        WatchedInstance instance = WatchedInstance.behind(gateway);
+        gatewayPorts.add(gateway.brokerPorts());
+        instances.add(instance);
+        return instance;
+    }
+
+    List<WatchedInstance> instances() {
+        return instances;
+    }
+
+    void onRoute(InetSocketAddress service, InetSocketAddress proxy) {
+        routed.add(service);
+        fixturePorts.add(proxy.getPort());
+    }
+
+    /** Notes that the test's cluster delivers records, in the run of a test that is replayed afterwards. */
+    public void onDeliveryInTest() {
+        inTest.onDelivery();
+    }
+
+    /**
+     * Says that the run of a test has ended, in which the application has had no gateway to Kafka.
+     *
+     * @param started its instances; empty if a framework has started it. Its threads are then those that use the cluster
+     */
+    public void onEndOfTest(List<WatchedInstance> started) {
+        instances.addAll(started);
+        isOfFramework = started.isEmpty();
+        endOfTest = Optional.of(SystemTime.now());
+    }
+
+    /** Returns why nothing is recorded. */
+    synchronized Optional<Throwable> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    synchronized boolean missesStreamsOfChannels() {
+        return recording != null && !recording.seesStreamsOfChannels();
+    }
+
+    boolean isOfCluster(Peer peer) {
+        return peer.isLocal() && ClusterAddresses.leadsToBroker(cluster, peer.port());
+    }
+
+    /** Returns all that have shown until now, apart from servers that have ended. */
+    synchronized List<Bypass> bypasses() {
+        read();
+        Map<Peer, Boolean> servers = new HashMap<>();
+        Map<Peer, Map<Writer, Writes>> ofOthers = new LinkedHashMap<>();
+        List<Bypass> shown = new ArrayList<>();
+        connections.forEach((connection, writes) -> {
+            List<WatchedInstance> owners = ownersOf(connection.thread());
+            if (isOfApplication(connection, owners, writes)) {
+                shown.add(new Bypass(connection.peer(), connection.thread().name()));
+            } else if (!connection.peer().isAmong(routed) && !tests.include(connection.thread())) {
+                // A pool in a static field outlives the instance that has started its threads.
+                Writes later = new Writes();
+                later.isOfTask = writes.isOfTask;
+                writes.times.stream()
+                        .filter(time -> owners.stream().allMatch(owner -> owner.hasEndedAt(time)))
+                        .forEach(later.times::add);
+                ofOthers.computeIfAbsent(connection.peer(), first -> new LinkedHashMap<>())
+                        .put(connection.thread(), later);
+            }
+        });
+        NavigableSet<Instant> inputs = Stream.concat(
+                        inTest.inputs().stream(), instances.stream().flatMap(one -> one.activity.inputs().stream()))
+                .collect(Collectors.toCollection(TreeSet::new));
+        ofOthers.forEach((peer, writers) -> {
+            if (followInput(writers, inputs) && !isOfCluster(peer) && servers.computeIfAbsent(peer, Peer::isServer)) {
+                writers.keySet().stream()
+                        .filter(thread -> !answersCallers(thread, servers))
+                        .findFirst()
+                        .ifPresent(thread -> shown.add(new Bypass(peer, thread.name())));
+            }
+        });
+        Map<String, Bypass> found = new TreeMap<>();
+        shown.stream()
+                .filter(bypass -> servers.computeIfAbsent(bypass.server(), Peer::isServer))
+                .forEach(bypass -> found.putIfAbsent(bypass.server().toString(), bypass));
+        // The system may give the port of a caller to a server later.
+        connections
+                .keySet()
+                .removeIf(connection -> !servers.getOrDefault(connection.peer(), true)
+                        && !ownersOf(connection.thread()).isEmpty());
+        return List.copyOf(found.values());
+    }
+
+    private void read() {
+        if (recording == null || failure != null) {
+            return;
+        }
+        gatewayPorts.forEach(fixturePorts::addAll);
+        tests.look();
+        List<Start> starts = new ArrayList<>();
+        Map<Peer, Boolean> brokers = new HashMap<>();
+        try {
+            recording.read(thread -> !OF_FIXTURE.matcher(thread.name()).lookingAt(), starts::add, write -> {
+                if (isInTest(write.time()) && brokers.computeIfAbsent(write.peer(), this::isOfCluster)) {
+                    clientsOfCluster.add(write.thread());
+                } else {
+                    onWrite(write);
+                }
+            });
+        } catch (IOException | IllegalStateException e) {
+            failure = e;
+        }
+        starts.sort((one, other) -> one.time().compareTo(other.time()));
+        for (Start start : starts) {
+            instances.forEach(instance -> instance.onThread(start));
+            if (ownersOf(start.thread()).isEmpty()) {
+                tests.onThread(start);
+            }
+        }
+    }
+
+    private void onWrite(Write write) {
+        Peer peer = write.peer();
+        // A Unix domain socket, such as that of Docker, has no port.
+        if (peer.port() > 0 && !(fixturePorts.contains(peer.port()) && peer.isLocal())) {
+            Writes writes = connections.computeIfAbsent(new Connection(write.thread(), peer), first -> new Writes());
+            writes.times.add(write.time());
+            writes.isOfTask = writes.isOfTask || write.isOfTask().getAsBoolean();
+        }
+    }
+
+    private List<WatchedInstance> ownersOf(Writer thread) {
+        return instances.stream().filter(instance -> instance.owns(thread)).toList();
+    }
+
+    private boolean isOfApplication(Connection connection, List<WatchedInstance> owners, Writes writes) {
+        Peer peer = connection.peer();
+        if (owners.isEmpty()) {
+            // In the test itself, the application of a framework has the real address of each service.
+            return isOfFramework
+                    && clientsOfCluster.contains(connection.thread())
+                    && !tests.include(connection.thread())
+                    && !tests.haveStarted(connection.thread(), since)
+                    && !peer.isAmong(routed)
+                    && writes.times.stream().anyMatch(this::hasInputInTestAt);
+        }
+        return owners.stream()
+                .anyMatch(owner ->
+                        !owner.mayReach(peer, routed) && writes.times.stream().anyMatch(owner::isRunningAt));
+    }
+
+    private boolean followInput(Map<Writer, Writes> writers, NavigableSet<Instant> inputs) {
+        NavigableSet<Instant> times = new TreeSet<>();
+        writers.values().forEach(writes -> times.addAll(writes.times));
+        return Reactions.areShown(since, inputs, times)
+                || (!tests.areParallel()
+                        && writers.entrySet().stream().anyMatch(one -> isHandedOver(one.getKey(), one.getValue()))
+                        && times.stream().allMatch(this::hasInputAt));
+    }
+
+    /** Returns true for the tasks of a pool that the test has not started beside the running application. */
+    private boolean isHandedOver(Writer thread, Writes writes) {
+        Instant firstStart = isOfFramework || instances.isEmpty() ? since : instances.get(0).created;
+        boolean isOfTest = tests.haveStarted(thread, firstStart);
+        return writes.isOfTask
+                && writes.times.stream()
+                        .filter(time ->
+                                !isOfTest || endOfTest.filter(time::isAfter).isPresent())
+                        .anyMatch(time -> instances.stream().noneMatch(one -> one.isStartingOrEndingAt(time)));
+    }
+
+    private boolean hasInputAt(Instant time) {
+        return hasInputInTestAt(time) || instances.stream().anyMatch(instance -> instance.hasInputAt(time));
+    }
+
+    private boolean hasInputInTestAt(Instant time) {
+        return isInTest(time) && inTest.inputs().stream().anyMatch(time::isAfter);
+    }
+
+    private boolean isInTest(Instant time) {
+        return endOfTest.filter(time::isBefore).isPresent();
+    }
+
+    /** Returns true for a thread of a server, such as a stub. What it sends on is not sent by the application. */
+    private boolean answersCallers(Writer thread, Map<Peer, Boolean> servers) {
+        return connections.keySet().stream()
+                .filter(connection -> connection.thread().equals(thread))
+                .anyMatch(connection -> !servers.computeIfAbsent(connection.peer(), Peer::isServer));
+    }
+
+    @Override
+    public synchronized void close() {
+        if (recording != null) {
+            recording.close();
+        }
+    }
+}
