@@ -373,7 +373,7 @@ public final class ExactlyOnce {
 
     /**
      * Declares differences harmless, which answers open questions with "yes". Each is as narrow as its reason: any other
-     * difference in the same place is still reported.
+     * difference in the same place is still reported. An allowed repeat must equal the first effect.
      *
      * <pre>{@code
      * .allowing("repeats at payments POST /charges with the same body.idempotency_key")
