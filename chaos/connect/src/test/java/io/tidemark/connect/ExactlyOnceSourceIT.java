@@ -37,6 +37,7 @@ class ExactlyOnceSourceIT {
                 .fromSource(number -> table.add(number))
                 .to("orders")
                 .kills(2)
+                .withoutDisturbances()
                 .pipeline(1, worker.pipeline(cluster, "orders", config))
                 .verdict()
                 .assertHolds();
@@ -56,6 +57,7 @@ class ExactlyOnceSourceIT {
                 .fromSource(table::add)
                 .to("orders")
                 .kills(1)
+                .stopAtFirstFinding()
                 .pipeline(1, worker.pipeline(cluster, "orders", config))
                 .verdict();
 

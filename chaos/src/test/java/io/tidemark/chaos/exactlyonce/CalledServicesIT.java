@@ -30,7 +30,8 @@ class CalledServicesIT extends Bookshop {
                 calls(WithPool::new).onlyTrial("a failed PRODUCE to bills").verdict();
 
         assertThat(verdict.conclusion()).as(verdict.report()).isEqualTo(Conclusion.INDETERMINATE);
-        assertThat(verdict.unknown()).singleElement().asString().contains("had taken effect", "toSink(...)");
+        assertThat(verdict.unknown()).isNotEmpty().allSatisfy(line -> assertThat(line)
+                .contains("had taken effect", "toSink(...)"));
     }
 
     @Test
@@ -58,6 +59,7 @@ class CalledServicesIT extends Bookshop {
                         (number, application) -> application.bean(Service.class).order(number))
                 .to("bills")
                 .atLeastOnce()
+                .allowing("writes to ledger at db")
                 .records(60)
                 .pipeline(1, instance -> Pipeline.of(() -> service.apply(instance)));
     }

@@ -142,6 +142,8 @@ abstract class DatabaseKills {
                 .group("ledger")
                 .finalValues(orders -> Map.of("orders", orders.size()), () -> Map.of("orders", countLedger()))
                 .withoutDisturbances()
+                .stopAtFirstFinding()
+                .allowing("writes to ledger, seen at ledger-db")
                 .pipeline(
                         1,
                         instance -> ledger(instance.bootstrapServers(), instance.jdbcUrl("ledger-db", url()), isAtomic))

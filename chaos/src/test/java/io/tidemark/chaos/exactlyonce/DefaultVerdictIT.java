@@ -236,7 +236,8 @@ class DefaultVerdictIT {
     }
 
     private ExactlyOnceVerdict verdict(int instances, Body body) throws Exception {
-        return test.pipeline(instances, instance -> new Application(instance, body))
+        return test.stopAtFirstFinding()
+                .pipeline(instances, instance -> new Application(instance, body))
                 .verdict();
     }
 

@@ -92,7 +92,7 @@ class LateOutputIT extends Bookshop {
     @Test
     void deadLettersMayComeFirst() throws Exception {
         cluster.createTopic("orders.DLT", settings -> {});
-        test.to("bills").atLeastOnce().onlyTrial(TRIAL);
+        test.to("bills").atLeastOnce().onlyTrial(TRIAL).allowing("inputs that end in orders.DLT");
 
         verdict((order, database, producer) ->
                         send(producer, Long.parseLong(order.value()) < 30 ? "orders.DLT" : "bills", order))

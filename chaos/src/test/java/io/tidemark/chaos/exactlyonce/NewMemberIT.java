@@ -51,7 +51,8 @@ class NewMemberIT {
                     .verdict();
 
             assertThat(verdict.assertHolds().report()).contains("leave and join");
-            assertThat(checks).hasValue(1);
+            // A trial that the test names is injected three times.
+            assertThat(checks).hasValue(3);
         }
     }
 

@@ -71,6 +71,7 @@ class SeveralOutputsIT extends Bookshop {
         test.toSink(this::ledger).kills(1).withoutDisturbances();
 
         assertThat(test.to("bills")
+                        .allowing("writes to the topic bills")
                         .pipeline(1, handling(filtering))
                         .verdict()
                         .assertHolds()
@@ -108,7 +109,7 @@ class SeveralOutputsIT extends Bookshop {
                 });
         relay.start();
         try {
-            test.to("bills").atLeastOnce().kills(1).withoutDisturbances();
+            test.to("bills").atLeastOnce().kills(1).withoutDisturbances().allowing("writes to the topic outbox");
 
             ExactlyOnceVerdict verdict = verdict((order, database, producer) -> send(producer, "outbox", order));
 

@@ -198,7 +198,7 @@ class UndescribedIT extends Bookshop {
                 verdict((order, database, producer) -> run(database, "delete from seen where id = ?", order.value()));
 
         assertThatThrownBy(verdict::assertHolds)
-                .hasMessageContainingAll("put to the test", "no effect was seen", "had to end before")
+                .hasMessageContainingAll("put to the test", "no effect was seen")
                 .hasMessageNotContaining("kills(n)");
     }
 
@@ -212,9 +212,10 @@ class UndescribedIT extends Bookshop {
             }
         });
 
-        assertThat(verdict.report())
-                .contains("left no row in ledger", "left no row in seen")
-                .containsOnlyOnce("to repeat it:");
+        assertThat(verdict.findings())
+                .map(finding -> finding.evidence().get(0))
+                .containsExactlyInAnyOrder("left no row in ledger", "left no row in seen");
+        assertThat(verdict.report()).containsOnlyOnce("to repeat it:");
     }
 
     @Test

@@ -46,7 +46,10 @@ class UnseenOutputIT extends Bookshop {
     @ParameterizedTest
     @CsvSource({"true, HOLDS", "false, SHOWN_NOTHING"})
     void sinkMustBeWrittenThroughTheGateway(boolean isRouted, Conclusion expected) throws Exception {
-        test.toSink(this::ledger).kills(1).withoutDisturbances();
+        test.toSink(this::ledger)
+                .kills(1)
+                .withoutDisturbances()
+                .allowing("writes to ledger, seen at db", "writes to seen at db");
 
         ExactlyOnceVerdict verdict = verdict((order, database, producer) -> {
             run(database, "merge into seen values (?)", order.value());
@@ -91,11 +94,14 @@ class UnseenOutputIT extends Bookshop {
     @Test
     void sinkWhoseReaderWaitsForTheWriterHolds() throws Exception {
         Object table = new Object();
-        test.kills(1).withoutDisturbances().toSink(() -> {
-            synchronized (table) {
-                return ledger();
-            }
-        });
+        test.kills(1)
+                .withoutDisturbances()
+                .allowing("writes to ledger, seen at db")
+                .toSink(() -> {
+                    synchronized (table) {
+                        return ledger();
+                    }
+                });
 
         verdict((order, database, producer) -> {
                     run(database, "merge into seen values (?)", order.value());

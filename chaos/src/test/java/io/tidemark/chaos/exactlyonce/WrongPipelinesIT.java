@@ -228,6 +228,7 @@ class WrongPipelinesIT {
                     .keys(2)
                     .seed(seed)
                     .patience(PATIENCE)
+                    .stopAtFirstFinding()
                     .pipeline(instances, instance -> {
                         Application application = new Application(instance, body);
                         return isHarder ? application.politely() : application;

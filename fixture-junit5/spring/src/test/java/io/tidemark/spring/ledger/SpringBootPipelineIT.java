@@ -14,13 +14,16 @@ import io.tidemark.junit5.KillEverywhere;
 import io.tidemark.junit5.Topic;
 import io.tidemark.spring.SpringBootPipeline;
 import java.math.BigInteger;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.h2.Driver;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -112,6 +115,7 @@ class SpringBootPipelineIT {
                 .from("orders")
                 .inputRecord(n -> new ProducerRecord<>("orders", BigInteger.valueOf(n)))
                 .patience(Duration.ofSeconds(5))
+                .stopAtFirstFinding()
                 .onlyTrial("a lost answer to request to database (insert into seen values (?))")
                 .pipeline(
                         1,
@@ -127,11 +131,25 @@ class SpringBootPipelineIT {
         assertThat(verdict.report()).contains("LOST (1)", "left no row in ledger");
     }
 
+    /** The driver of an embedded database that Tidemark cannot serve. */
+    public static final class OtherDriver extends Driver {
+        @Override
+        public Connection connect(String url, Properties info) throws SQLException {
+            return super.connect(url.replace("jdbc:other:", "jdbc:h2:"), info);
+        }
+    }
+
     @Test
     @KafkaCluster(topics = @Topic(name = "orders"))
-    void embeddedDatabaseGetsNoVerdictWithoutADescription(Cluster cluster) {
-        ExactlyOnce test =
-                ExactlyOnce.on(cluster).from("orders").pipeline(1, SpringBootPipeline.of(LedgerApplication.class));
+    void embeddedDatabaseOtherThanH2GetsNoVerdictWithoutADescription(Cluster cluster) {
+        ExactlyOnce test = ExactlyOnce.on(cluster)
+                .from("orders")
+                .pipeline(
+                        1,
+                        SpringBootPipeline.of(
+                                LedgerApplication.class,
+                                "spring.datasource.url=jdbc:other:" + name,
+                                "spring.datasource.driver-class-name=" + OtherDriver.class.getName()));
 
         assertThatThrownBy(test::verdict)
                 .hasMessageContainingAll("[database] is not behind the proxy", "ignoring(\"database\")");

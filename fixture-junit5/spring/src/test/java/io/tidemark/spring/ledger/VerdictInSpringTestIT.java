@@ -184,9 +184,9 @@ class VerdictInSpringTestIT {
         ExactlyOnceVerdict verdict = kills(cluster)
                 .seed(2)
                 .allowing("calls of the mock Currency.code")
-                .verdict()
-                .assertHolds();
+                .verdict();
 
+        assertThat(verdict.findings()).isEmpty();
         assertThat(verdict.report())
                 .contains(".allowing(\"calls of the mock Prices.of\")")
                 .doesNotContain(".allowing(\"calls of the mock Currency");
