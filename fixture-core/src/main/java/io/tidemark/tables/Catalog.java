@@ -24,7 +24,7 @@ public final class Catalog {
     private final boolean hasDatabasesAsSchemas;
     private final String home;
     private final List<ObjectName> plain;
-    private final Set<ObjectName> amongFirst;
+
     private final Set<String> views = new HashSet<>();
     /** As JDBC names them, by schema and name alone. */
     private final Map<ObjectName, ObjectName> all = new LinkedHashMap<>();
@@ -37,7 +37,7 @@ public final class Catalog {
         Connection connection = borrowed.jdbc();
         hasDatabasesAsSchemas = product.hasDatabasesAsSchemas();
         plain = list(connection, product, Integer.MAX_VALUE, "TABLE", "BASE TABLE");
-        amongFirst = Set.copyOf(plain.subList(0, Math.min(plain.size(), TableReader.MOST_TABLES)));
+
         list(connection, product, Integer.MAX_VALUE, "VIEW")
                 .forEach(view -> views.add(TableQuery.lowerCase(view.name())));
         home = new ObjectName(connection.getCatalog(), schemaOf(connection, product), "").owner();
@@ -95,11 +95,6 @@ public final class Catalog {
     /** Returns the tables that JDBC lists, in the order in which they get their names. */
     public List<ObjectName> plain() {
         return plain;
-    }
-
-    /** Returns true if a {@link TableReader} would list it. */
-    public boolean isAmongFirst(ObjectName id) {
-        return amongFirst.contains(id);
     }
 
     /** Returns the tables of this database. A partitioned table stands for its partitions. */

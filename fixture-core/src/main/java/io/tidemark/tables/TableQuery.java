@@ -4,7 +4,6 @@ import io.tidemark.tables.Table.Column;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
@@ -65,7 +64,6 @@ final class TableQuery {
     private final List<Selected> selected = new ArrayList<>();
     private List<String> keyColumns = List.of();
     private List<String> definition = List.of();
-    private boolean hasLegacyCharacterSet;
 
     /** The rows of the table, and about how much memory they take. */
     record Result(Table table, long bytes) {}
@@ -112,29 +110,15 @@ final class TableQuery {
                     }
                 }
                 keyColumns = keys.stream().map(TableQuery::lowerCase).toList();
-                hasLegacyCharacterSet = readsTimes && product == SqlProduct.MYSQL && findsLegacyCharacterSet();
-                definition = found;
-            }
-        }
-    }
 
-    private boolean findsLegacyCharacterSet() throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement("SELECT 1 FROM INFORMATION_SCHEMA.COLUMNS"
-                + " WHERE TABLE_SCHEMA = ? AND TABLE_NAME = ? AND CHARACTER_SET_NAME NOT LIKE 'utf8%'")) {
-            statement.setString(1, id.owner());
-            statement.setString(2, id.name());
-            try (ResultSet found = statement.executeQuery()) {
-                return found.next();
+                definition = found;
             }
         }
     }
 
     TableScanner.Shape shape(String name) {
         return new TableScanner.Shape(
-                tableOf(name, List.of()),
-                namesOf(one -> one.form() == Form.TIME),
-                hasLegacyCharacterSet,
-                namesOf(Selected::isFloat));
+                tableOf(name, List.of()), namesOf(one -> one.form() == Form.TIME), namesOf(Selected::isFloat));
     }
 
     private Set<String> namesOf(Predicate<Selected> test) {

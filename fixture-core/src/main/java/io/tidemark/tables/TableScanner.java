@@ -32,10 +32,9 @@ public final class TableScanner implements AutoCloseable {
      *
      * @param empty the table without its rows
      * @param times the names of the columns of dates and times
-     * @param hasLegacyCharacterSet true if a column of MySQL is not in UTF-8
      * @param floats the names of the columns of floating-point numbers
      */
-    public record Shape(Table empty, Set<String> times, boolean hasLegacyCharacterSet, Set<String> floats) {}
+    public record Shape(Table empty, Set<String> times, Set<String> floats) {}
 
     /** Only this table cannot be read, while the connection works. The message quotes no value. */
     public static final class UnreadableException extends Exception {

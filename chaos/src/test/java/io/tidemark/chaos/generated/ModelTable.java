@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 /** Shows a table of a model as the judge's readers show a real one: from its first write on, and a large one without its old rows. */
 final class ModelTable {
     private static final int MOST_WHOLE_ROWS = 2_000;
-    private static final int MOST_ROWS_OF_EARLIER_RELEASES = 20_000;
 
     private static final Pattern NUMBER_OF_AN_INPUT = Pattern.compile("(ord-)?\\d{6,}");
 
@@ -74,7 +73,7 @@ final class ModelTable {
                 Place.Kind.TABLE,
                 List.copyOf(all),
                 table.key().isEmpty() ? Set.of("seq") : Set.of(),
-                table.oldRows() > MOST_ROWS_OF_EARLIER_RELEASES ? Set.of(Place.Trait.NEWLY_READ) : Set.of(),
+                Set.of(),
                 isLarge() ? new OldRows(count, sums) : OldRows.NONE);
     }
 

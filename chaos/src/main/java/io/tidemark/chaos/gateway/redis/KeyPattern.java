@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * A key with {@code #} for each number, UUID, ULID and hexadecimal id, such as {@code balance:c#}.
  *
  * @param ifHex the pattern if a short word such as {@code c1234567} is a hexadecimal id too, which only other keys can show
- * @param hasNewId true if it has another id than a number or a UUID, so that earlier releases gave it another pattern
+ * @param hasNewId true if it has another id than a number or a UUID
  * @param prefix what all keys of the pattern begin with, with one character for each byte
  */
 public record KeyPattern(String name, String ifHex, boolean hasNewId, String prefix) {

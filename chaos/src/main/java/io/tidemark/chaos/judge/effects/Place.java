@@ -42,12 +42,7 @@ public record Place(
         /** The test writes rows of this table before each input. Only those that the application has changed are effects. */
         PREPARED,
         /** This table has changed, but no statement names or reaches it. A hidden trigger writes it, or another test. */
-        UNNAMED,
-        /**
-         * Earlier releases did not compare it, because of its size, its schema, its character set or the form of its keys. So a
-         * test that calls {@code verdict()} has never had a reason to leave it out.
-         */
-        NEWLY_READ
+        UNNAMED
     }
 
     public Place(String name, String service, Kind kind, List<Effect> effects, Set<String> generated) {

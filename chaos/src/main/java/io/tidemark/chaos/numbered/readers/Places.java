@@ -117,9 +117,7 @@ public final class Places implements AutoCloseable {
         if (traffic.topics().isRead(topic)) {
             traits.add(Place.Trait.READ_BACK);
         }
-        if (isNamedAsInStreams(topic)) {
-            traits.add(Place.Trait.NEWLY_READ);
-        }
+
         return traits;
     }
 

@@ -19,7 +19,6 @@ final class RedisKeys {
     private final Set<KeyType> types = EnumSet.noneOf(KeyType.class);
     private boolean hasLasting;
     private boolean hasExpiring;
-    private boolean isNewlyRead;
 
     /** Why the current reading has failed; empty if it has not. */
     private String failure = "";
@@ -42,20 +41,15 @@ final class RedisKeys {
         return types;
     }
 
-    void onKey(RedisReader.Key key, boolean hasNewId) {
+    void onKey(RedisReader.Key key) {
         types.add(key.type());
         hasLasting |= !key.isExpiring();
         hasExpiring |= key.isExpiring();
-        isNewlyRead |= hasNewId;
     }
 
     /** Notes that a command sets a time to live, since a lock is often gone at each reading. */
     void onExpiry() {
         hasExpiring = true;
-    }
-
-    void markNewlyRead() {
-        isNewlyRead = true;
     }
 
     /** @param why empty when a reading begins */
@@ -97,10 +91,7 @@ final class RedisKeys {
         for (boolean isExpiring : gap().isEmpty() ? forms() : List.<Boolean>of()) {
             Place place = table(isExpiring).place();
             if (place != null) {
-                places.add(place.with(
-                        isExpiring
-                                ? Set.of(Trait.EXPIRING, Trait.NEWLY_READ)
-                                : isNewlyRead ? Set.of(Trait.NEWLY_READ) : Set.of()));
+                places.add(isExpiring ? place.with(Set.of(Trait.EXPIRING)) : place);
             }
         }
         return places;

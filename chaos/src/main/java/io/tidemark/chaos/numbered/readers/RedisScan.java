@@ -22,9 +22,6 @@ final class RedisScan implements RedisReader.Receiver {
     private static final Comparator<List<String>> ORDER =
             Comparator.<List<String>, String>comparing(row -> row.get(0)).thenComparing(row -> row.get(1));
 
-    /** Earlier releases gave up a key with more elements. */
-    private static final int EARLIER_ELEMENTS = 10_000;
-
     /** A new table may take so much, however much the others have taken. */
     private static final long LEAST_ROOM = 2_000;
 
@@ -34,7 +31,7 @@ final class RedisScan implements RedisReader.Receiver {
     private final Map<HeldTable, HeldTable.Reading> readings = new HashMap<>();
     private final long endNanos = SystemTime.nanos() + TimeUnit.SECONDS.toNanos(TableScanner.SCAN_SECONDS);
     private long room;
-    private int rowsOfLastKey;
+
     private String lastKey = "";
     private KeyPattern lastPattern = KeyPattern.of("");
 
@@ -53,7 +50,7 @@ final class RedisScan implements RedisReader.Receiver {
     private String patternOf(String key) {
         if (!key.equals(lastKey)) {
             lastKey = key;
-            rowsOfLastKey = 0;
+
             lastPattern = KeyPattern.of(key);
         }
         return lastPattern.nameAmong(withNewIds);
@@ -68,10 +65,8 @@ final class RedisScan implements RedisReader.Receiver {
     @Override
     public void onRow(RedisReader.Key key, List<String> row) {
         RedisKeys keys = patterns.apply(patternOf(key.name()));
-        keys.onKey(key, lastPattern.hasNewId());
-        if (++rowsOfLastKey > EARLIER_ELEMENTS) {
-            keys.markNewlyRead();
-        }
+        keys.onKey(key);
+
         HeldTable table = keys.table(key.isExpiring());
         HeldTable.Reading reading = readingOf(table);
         long before = reading.heldBytes();

@@ -83,9 +83,7 @@ final class RedisStore implements Store {
         } catch (RedisReader.UnlistedException e) {
             unlisted = String.valueOf(e.getMessage());
         }
-        if (!isSmall) {
-            patterns.values().forEach(RedisKeys::markNewlyRead);
-        }
+
         hasWatchedAll |= watchesAll;
         kindsAtRead = writes.size();
         pace.onRead(changes, startNanos);

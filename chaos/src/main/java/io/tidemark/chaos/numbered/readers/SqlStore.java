@@ -75,7 +75,7 @@ final class SqlStore implements Store {
             Supplier<HeldTable> holders,
             Survey.Context surveys) {
         this.surveys = surveys;
-        this.survey = new Survey(id -> new SqlTable(holders, id, names.of(id), true));
+        this.survey = new Survey(id -> new SqlTable(holders, id, names.of(id)));
         this.holders = holders;
         this.service = service;
         this.login = login;
@@ -128,8 +128,7 @@ final class SqlStore implements Store {
         tables.keySet().retainAll(watched);
         long room = room();
         for (ObjectName id : watched) {
-            SqlTable table = tables.computeIfAbsent(
-                    id, first -> new SqlTable(holders, id, names.of(id), !known.isAmongFirst(id)));
+            SqlTable table = tables.computeIfAbsent(id, first -> new SqlTable(holders, id, names.of(id)));
             room += table.heldBytes();
             // Without a gateway, a write can have come at any time.
             table.read(open, isUnseen && isFresh ? SystemTime.nanos() : changes, isFresh, named.contains(id), room);

@@ -20,10 +20,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One table of a database that is read again and again. */
 final class SqlTable {
-    /** Earlier releases read so much of a database, and counted so many bytes for a cell beside its text. */
-    private static final long EARLIER_BYTES = 16 << 20;
-
-    private static final int EARLIER_CELL_BYTES = 50;
 
     /** A table that a statement names may take so much, however much the others have taken. */
     private static final long LEAST_ROOM = 1 << 20;
@@ -35,9 +31,9 @@ final class SqlTable {
     private HeldTable held;
     private TableScanner.@Nullable Shape shape;
     private Map<String, String> columnGaps = Map.of();
-    private boolean isNewlyRead;
+
     private boolean wasNamed;
-    private long bytes;
+
     private long changesAtScan = -1;
 
     /** The count of changes at which two readings have differed, and when. The statement behind that may not be counted yet. */
@@ -49,11 +45,11 @@ final class SqlTable {
     /** Why the last reading has failed; empty if it has not. */
     private String failure = "";
 
-    SqlTable(Supplier<HeldTable> holders, ObjectName id, String name, boolean isNewlyRead) {
+    SqlTable(Supplier<HeldTable> holders, ObjectName id, String name) {
         this.holders = holders;
         this.id = id;
         this.name = name;
-        this.isNewlyRead = isNewlyRead;
+
         this.held = holders.get();
     }
 
@@ -82,8 +78,7 @@ final class SqlTable {
             } else if (!scan(scanner, now.empty(), room)) {
                 boolean unused = scan(scanner, now.empty(), room);
             }
-            isNewlyRead |=
-                    now.hasLegacyCharacterSet() || held.rows() > Store.MOST_UNNAMED_ROWS || bytes > EARLIER_BYTES;
+
             failure = "";
         } catch (TableScanner.UnreadableException e) {
             failure = String.valueOf(e.getMessage());
@@ -106,9 +101,8 @@ final class SqlTable {
         HeldTable.Reading reading = held.beginReading(
                 empty.columns().stream().map(Table.Column::name).toList(),
                 wasNamed ? Math.max(room, LEAST_ROOM) : room);
-        bytes = 0;
+
         columnGaps = scanner.scan(id, HeldTable.MOST_ROWS + 1, row -> {
-            row.forEach(cell -> bytes += EARLIER_CELL_BYTES + cell.length());
             if (SystemTime.nanos() - endNanos > 0) {
                 held.giveUp("reading it takes more than " + TableScanner.SCAN_SECONDS + " s");
             }
@@ -120,8 +114,7 @@ final class SqlTable {
 
     Optional<Place> place() {
         return Optional.ofNullable(failure.isEmpty() ? held.place() : null)
-                .map(place -> shape == null ? place : place.withFloats(shape.floats()))
-                .map(place -> isNewlyRead ? place.with(Set.of(Place.Trait.NEWLY_READ)) : place);
+                .map(place -> shape == null ? place : place.withFloats(shape.floats()));
     }
 
     boolean hasChanged() {

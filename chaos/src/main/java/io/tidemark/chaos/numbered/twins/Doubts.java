@@ -38,7 +38,7 @@ record Doubts(Place place) {
 
     /** Returns true for a place that is less telling than the other effects of an application, such as a cache. */
     boolean isSecondary() {
-        return ofPlace().isPresent() || place.has(Trait.NEWLY_READ);
+        return ofPlace().isPresent() || place.has(Trait.UNNAMED);
     }
 
     /** Returns the question that covers every difference in the place but a loss, if there is one. */

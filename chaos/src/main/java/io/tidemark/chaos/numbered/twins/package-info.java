@@ -7,8 +7,8 @@
  * common in four undisturbed rounds, in each topic, table and kind of request. The {@link io.tidemark.chaos.numbered.twins.Checker}
  * compares each input with its twin and with itself, and the totals of each trial with those of its input.
  *
- * <p>A deviation is a finding unless it has a {@link io.tidemark.chaos.numbered.twins.Doubt}. The policy then decides between a finding
- * and an open question. {@link io.tidemark.chaos.numbered.twins.Accounting} asks about each write that was not compared.
+ * <p>A deviation is a finding unless it has a {@link io.tidemark.chaos.numbered.twins.Doubt}. With a sign that it is harmless, it is then an
+ * open question. {@link io.tidemark.chaos.numbered.twins.Accounting} asks about each write that was not compared.
  */
 @NullMarked
 @org.jetbrains.annotations.ApiStatus.Internal

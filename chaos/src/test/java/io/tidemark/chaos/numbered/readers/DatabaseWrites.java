@@ -107,7 +107,7 @@ abstract class DatabaseWrites {
         instance.places.readFresh();
         send("insert into payment values (1)");
         prepare("insert into untouched values (1)", "insert into letter values (1)");
-        assertThat(instance.place("untouched").traits()).containsOnly(Place.Trait.NEWLY_READ, Place.Trait.UNNAMED);
+        assertThat(instance.place("untouched").traits()).containsOnly(Place.Trait.UNNAMED);
 
         send("insert into untouched values (2)");
         try (Connection other = instance.connect("audit", url)) {
@@ -176,7 +176,6 @@ abstract class DatabaseWrites {
         assertThat(account.effects()).extracting(effect -> effect.key()).containsExactly("0", "2");
         assertThat(account.old().count()).isEqualTo(20_998);
         assertThat(account.old().sums().get("balance")).isEqualByComparingTo("26247.5");
-        assertThat(account.traits()).containsExactly(Place.Trait.NEWLY_READ);
     }
 
     @Test

@@ -53,14 +53,13 @@ class MariaDbWritesIT extends DatabaseWrites {
 
         Place note = instance.place("note");
         assertThat(note.effects().get(0).fields().toString()).contains("a=[ä]", "b=[xxx", "c=[ü]", "d=[z]");
-        assertThat(note.traits()).containsExactly(Place.Trait.NEWLY_READ);
     }
 
     @Test
-    void tableOfAnotherDatabaseIsNewlyRead() throws SQLException {
+    void tableOfAnotherDatabaseIsRead() throws SQLException {
         prepare("create table " + otherSchema + ".bill(id int)");
         send("insert into " + otherSchema + ".bill values (1)");
 
-        assertThat(instance.place("bill").traits()).containsExactly(Place.Trait.NEWLY_READ);
+        assertThat(instance.place("bill").effects()).hasSize(1);
     }
 }

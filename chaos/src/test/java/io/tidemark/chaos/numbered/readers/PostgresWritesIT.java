@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.NeedsServers;
 import io.tidemark.chaos.Servers;
-import io.tidemark.chaos.judge.effects.Place;
 import io.tidemark.chaos.numbered.twins.Write;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -51,7 +50,7 @@ class PostgresWritesIT extends DatabaseWrites {
 
         assertThat(instance.places.readFresh()).containsOnlyKeys("bill");
         assertThat(instance.place("bill").effects()).hasSize(3);
-        assertThat(instance.place("bill").traits()).containsExactly(Place.Trait.NEWLY_READ);
+
         assertThat(instance.places.writes()).extracting(Write::places).containsOnly(Set.of("bill"));
     }
 

@@ -63,7 +63,7 @@ class RedisWritesIT {
 
         assertThat(instance.places.readFresh()).containsOnlyKeys("bill:#");
         assertThat(instance.place("bill:#").effects()).hasSize(2);
-        assertThat(instance.place("bill:#").traits()).containsExactly(Place.Trait.NEWLY_READ);
+
         assertThat(instance.write("SET").places()).containsExactly("bill:#");
     }
 
@@ -105,7 +105,7 @@ class RedisWritesIT {
         assertThat(balances.effects()).hasSize(1);
         assertThat(balances.old().count()).isEqualTo(29_999);
         assertThat(balances.old().sums().get("value")).isEqualByComparingTo("59999");
-        assertThat(balances.traits()).containsExactly(Place.Trait.NEWLY_READ);
+
         assertThat(instance.places.readFresh()).containsOnlyKeys("balance:#");
         assertThat(instance.places.firstFreeNumber(Rounds.ofSeed(0))).isEqualTo(10_269_000);
     }

@@ -49,7 +49,7 @@ class TopicWritesIT {
 
             assertThat(instance.places.readFresh()).containsOnlyKeys("hello", "price-list-changelog");
             assertThat(instance.place("hello").traits()).containsExactly(Place.Trait.READ_BACK);
-            assertThat(instance.place("price-list-changelog").traits()).containsExactly(Place.Trait.NEWLY_READ);
+
             assertThat(instance.write("PRODUCE to orders").unread()).contains("input");
             assertThat(instance.places.writes())
                     .filteredOn(write -> write.is(Write.Fact.ONLY_AT_START))

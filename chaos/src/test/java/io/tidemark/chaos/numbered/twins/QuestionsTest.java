@@ -53,7 +53,7 @@ class QuestionsTest extends Scripted {
     @ParameterizedTest
     @ValueSource(ints = {0, 5, 20, 30})
     void tableOfAnotherTestIsListedAndRaisesNoQuestion(int busyInputs) {
-        traits.put("stock", Set.of(Place.Trait.UNNAMED, Place.Trait.NEWLY_READ));
+        traits.put("stock", Set.of(Place.Trait.UNNAMED));
         learn(pay.andThen(n -> {
             if (samples.size() <= busyInputs || model != null) {
                 append("stock", "{\"item\": \"" + UUID.randomUUID() + "\"}");
@@ -69,7 +69,7 @@ class QuestionsTest extends Scripted {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void tableOfAHiddenTriggerIsCompared(boolean namesItsInput) {
-        traits.put("charge", Set.of(Place.Trait.UNNAMED, Place.Trait.NEWLY_READ));
+        traits.put("charge", Set.of(Place.Trait.UNNAMED));
         learn(pay.andThen(n -> append("charge", "{\"order\": " + (namesItsInput ? n : 0) + "}")));
         trial(0, -1);
 
@@ -413,8 +413,8 @@ class QuestionsTest extends Scripted {
     }
 
     @Test
-    void lossInALargeTableIsAFindingOfVerify() {
-        traits.put("history", Set.of(Place.Trait.NEWLY_READ));
+    void lossInATableThatNoStatementNamesIsAFinding() {
+        traits.put("history", Set.of(Place.Trait.UNNAMED));
         learn(pay.andThen(n -> put("history", "" + n, "" + n)));
         trial(pay);
         assertIsFinding("losses in history", "left no row in history");
