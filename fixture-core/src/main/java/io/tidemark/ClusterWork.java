@@ -6,13 +6,17 @@ import io.tidemark.inspection.TransactionInspection;
 import io.tidemark.quiet.ExtraWaits;
 import io.tidemark.quiet.FirstLag;
 import io.tidemark.quiet.GroupReading;
+import io.tidemark.quiet.HeldInput;
+import io.tidemark.quiet.InputReaders;
 import io.tidemark.quiet.Obstacle;
 import io.tidemark.quiet.ProcessingProof;
 import io.tidemark.quiet.ProofScope;
+import io.tidemark.quiet.TestScope;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.TransactionSnapshot;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -47,14 +51,26 @@ public final class ClusterWork {
         return HabitControl.attached(cluster, ExtraWaits.class, ExtraWaits::new);
     }
 
-    /** @deprecated Use {@link #obstacles}. */
-    @Deprecated
-    public static List<String> missingProof(
-            Cluster cluster, List<String> inputs, String output, RunningTests.@Nullable Test selected) {
-        return obstacles(cluster, inputs, List.of(), output, selected).stream()
-                .filter(obstacle -> obstacle.weighs(Obstacle.Weight.BETWEEN))
-                .map(Obstacle::text)
-                .toList();
+    /** Returns the input of the running test that consumers may still work on. A backend that shows no fetches has none. */
+    public static List<HeldInput> heldInput(Cluster cluster, String checkedTopic) {
+        if (!ClusterAccount.isKept(cluster)) {
+            return List.of();
+        }
+        return new InputReaders(
+                        ClusterAccount.of(cluster),
+                        localClients(cluster),
+                        ClusterAccount.connected(cluster),
+                        testScope(cluster))
+                .held(checkedTopic);
+    }
+
+    static TestScope testScope(Cluster cluster) {
+        List<RunningTests.Test> tests = RunningTests.of(cluster).candidates();
+        if (tests.size() != 1) {
+            return new TestScope(Thread.currentThread(), OptionalLong.empty(), !tests.isEmpty());
+        }
+        RunningTests.Test test = tests.get(0);
+        return new TestScope(test.thread, OptionalLong.of(test.startNanos), test.hasCompany());
     }
 
     /** Returns the lag of a group, also where it has never committed an offset. */

@@ -16,24 +16,42 @@ final class Eventually implements Patience {
     private final Duration timeout;
     private final Duration pollInterval;
 
+    /** The part of the timeout that earlier steps of the same assertion have used. */
+    private final Duration used;
+
     Eventually(Duration timeout) {
-        this(timeout, POLL_INTERVAL);
+        this(timeout, POLL_INTERVAL, Duration.ZERO);
     }
 
-    private Eventually(Duration timeout, Duration pollInterval) {
+    private Eventually(Duration timeout, Duration pollInterval, Duration used) {
         this.timeout = timeout;
         this.pollInterval = pollInterval;
+        this.used = used;
     }
 
     @Override
     public Eventually every(Duration interval) {
-        return new Eventually(timeout, interval);
+        return new Eventually(timeout, interval, used);
+    }
+
+    /** Returns what is left of this wait after a time. */
+    Eventually after(Duration passed) {
+        return new Eventually(timeout, pollInterval, used.plus(passed));
+    }
+
+    /** Returns a wait that goes on for this time, whatever is left of the timeout. */
+    Eventually goingOnFor(Duration more) {
+        return new Eventually(used.plus(more), pollInterval, used);
+    }
+
+    Duration left() {
+        return used.compareTo(timeout) < 0 ? timeout.minus(used) : Duration.ZERO;
     }
 
     @Override
     public <S> @Nullable UnmetExpectation await(Subject<S> subject, Expectation<S> expectation) {
         AtomicReference<S> seen = new AtomicReference<>();
-        Look<S> look = Wait.upTo(timeout, expectation.what() + " of " + subject.name())
+        Look<S> look = Wait.upTo(left(), expectation.what() + " of " + subject.name())
                 .every(pollInterval)
                 .failingOn(() -> subject.cluster().requireNoHalt())
                 .until(

@@ -121,7 +121,7 @@ public final class JsonValuesAssert {
             String expected, boolean isAboutAll, Function<List<TypedRecord<byte[], JsonValue>>, Optional<Miss>> check) {
         RecordCheck.verify(
                 topic,
-                new RecordReading<>(
+                () -> new RecordReading<>(
                         new Part("as bytes", (name, record, bytes) -> bytes),
                         new Part(
                                 "as JSON",

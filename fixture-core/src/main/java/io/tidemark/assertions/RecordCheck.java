@@ -8,11 +8,11 @@ import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.MetSoFar;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
-import io.tidemark.secrets.Secrets;
 import io.tidemark.state.PartitionState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -85,10 +85,17 @@ final class RecordCheck<K, V> {
         this.mustSettle = claim.isAboutAll() && topic.patience() instanceof Eventually && !topic.awaitsProof();
     }
 
-    /** Throws an {@link AssertionError} unless the claim holds. Closes the reading. */
-    static <K, V> void verify(TopicAssert topic, RecordReading<K, V> reading, Claim<K, V> claim) {
-        try (reading) {
-            new RecordCheck<>(topic, reading, claim).verify();
+    /** Throws an {@link AssertionError} unless the claim holds. Closes each reading that it takes. */
+    static <K, V> void verify(TopicAssert topic, Supplier<RecordReading<K, V>> readings, Claim<K, V> claim) {
+        Consumer<TopicAssert> check = chain -> {
+            try (RecordReading<K, V> reading = readings.get()) {
+                new RecordCheck<>(chain, reading, claim).verify();
+            }
+        };
+        if (claim.isAboutAll()) {
+            topic.checkAll(() -> claim.check().apply(List.of()).isEmpty(), check);
+        } else {
+            check.accept(topic);
         }
     }
 
@@ -114,11 +121,6 @@ final class RecordCheck<K, V> {
             }
             throw failure;
         }
-        reading.losses()
-                .forEach(loss -> LOG.warn(
-                        "An assertion on topic {} may have passed wrongly. {}",
-                        topic.handle(),
-                        Secrets.UNKNOWN.hide(loss)));
         if (mustSettle && !isSettled()) {
             LOG.warn(
                     "An assertion on all records of topic {} has passed, but waited for its whole timeout, because more"
@@ -196,8 +198,7 @@ final class RecordCheck<K, V> {
             return "";
         }
         String lost = claim.isAboutAll() ? "" : topic.lostWrites(seen.records());
-        String unread = topic.awaitsProof() ? "" : String.join("\n", reading.losses());
-        return (unread + "\n" + miss.details().get() + "\n" + lost).strip()
+        return (miss.details().get() + "\n" + lost).strip()
                 + (heldCount < 0
                         ? ""
                         : "\n\nThe assertion held while there " + (heldCount == 1 ? "was " : "were ")

@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,15 +44,8 @@ final class RecordReading<K, V> implements AutoCloseable {
     private final Part values;
     private final Map<Integer, Map<ReplicaRecord, TypedRecord<K, V>>> known = new HashMap<>();
 
-    /**
-     * @param target completes "cannot be read", for example {@code as Bill}
-     * @param lostFields collects the fields of JSON that have stayed empty in the objects
-     */
-    record Part(String target, PartReader reader, Set<String> lostFields) {
-        Part(String target, PartReader reader) {
-            this(target, reader, Set.of());
-        }
-    }
+    /** @param target completes "cannot be read", for example {@code as Bill} */
+    record Part(String target, PartReader reader) {}
 
     /** A record that cannot be deserialized. The message says which one, and why. */
     static final class Unreadable extends Exception {
@@ -70,31 +62,22 @@ final class RecordReading<K, V> implements AutoCloseable {
     }
 
     /** Chooses how to read a class, as {@link TopicAssert#records(Class, Class)} describes it. */
-    static Part partOf(Cluster cluster, Class<?> type, boolean isKey, boolean isStrict) {
-        Set<String> lost = new TreeSet<>();
-        PartReader reader = readerOf(cluster, type, isKey, isStrict, lost);
-        return new Part(
-                "as " + type.getSimpleName(),
-                new PartReader() {
-                    @Override
-                    public @Nullable Object read(String topic, ReplicaRecord record, byte[] bytes) throws Exception {
-                        Object read = type.cast(reader.read(topic, record, bytes));
-                        if (isStrict && !lost.isEmpty()) {
-                            throw new IOException(loss(lost));
-                        }
-                        return read;
-                    }
+    static Part partOf(Cluster cluster, Class<?> type, boolean isKey) {
+        PartReader reader = readerOf(cluster, type, isKey);
+        return new Part("as " + type.getSimpleName(), new PartReader() {
+            @Override
+            public @Nullable Object read(String topic, ReplicaRecord record, byte[] bytes) throws Exception {
+                return type.cast(reader.read(topic, record, bytes));
+            }
 
-                    @Override
-                    public void close() {
-                        reader.close();
-                    }
-                },
-                lost);
+            @Override
+            public void close() {
+                reader.close();
+            }
+        });
     }
 
-    private static PartReader readerOf(
-            Cluster cluster, Class<?> type, boolean isKey, boolean isStrict, Set<String> lost) {
+    private static PartReader readerOf(Cluster cluster, Class<?> type, boolean isKey) {
         if (type.isPrimitive()) {
             throw new IllegalArgumentException("Cannot read records as the primitive type [" + type
                     + "]; use its wrapper class, such as Long.class");
@@ -128,7 +111,10 @@ final class RecordReading<K, V> implements AutoCloseable {
             ObjectReading.Result result = forms == null
                     ? objects.read(textOf(record, isKey), mappers.writersOf(topic, record))
                     : objects.read(forms);
-            lost.addAll(isStrict ? objects.emptyFields(result) : result.lostFields());
+            Set<String> empty = objects.emptyFields(result);
+            if (!empty.isEmpty()) {
+                throw new IOException(loss(empty));
+            }
             return result.value();
         };
     }
@@ -156,14 +142,6 @@ final class RecordReading<K, V> implements AutoCloseable {
     private static String loss(Set<String> fields) {
         return "the fields " + Difference.shown(fields)
                 + " have values in the JSON, but stay empty in the object. Give the class their names with @JsonNaming or @JsonProperty, or pass your own deserializer: records(RecordDeserializer.of(key, value))";
-    }
-
-    /** Returns a sentence for the keys and one for the values, if fields of them could not be read. */
-    List<String> losses() {
-        return Stream.of(keys, values)
-                .filter(part -> !part.lostFields().isEmpty())
-                .map(part -> "Not all of a record could be read " + part.target() + ": " + loss(part.lostFields()))
-                .toList();
     }
 
     private static boolean needsDeserializer(@Nullable Class<?> type) {

@@ -1,6 +1,7 @@
 package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
+import io.tidemark.ExactClaims;
 import io.tidemark.RunningTests;
 import io.tidemark.TopicHandle;
 import io.tidemark.account.Mismatch;
@@ -30,6 +31,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -43,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * After {@link #eventually()} each one waits until it holds, and fails early if the topic is
  * deleted. Too many records do not end the wait, because retention may delete some. For objects and headers, see
  * {@link #records(Class, Class)}; for JSON, {@link #jsonValues()}. A null among the expected values matches a tombstone.
+ *
+ * <p>A claim that an empty topic would pass, such as {@link #hasNoRecords()}, does not pass after {@code eventually()} while a consumer
+ * has fetched this test's input and has not polled again.
  *
  * <pre>{@code
  * // passes as soon as both orders are there, in any partition
@@ -247,7 +253,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      *   <li>Any other class is read from JSON, with the Jackson 2 or 3 on the class path and its modules for types such as those
      *       of {@code java.time}. Fields that the class lacks are ignored. Data with a schema is first decoded to JSON.
      *       In a Spring test, a mapper of the application is used if it fits the JSON better. If a field of the JSON stays
-     *       empty in the object, the assertion fails after {@link #whenProcessed}, and otherwise logs a warning.
+     *       empty in the object, the assertion fails and names it.
      * </ul>
      *
      * <pre>{@code
@@ -258,9 +264,9 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
     public <K, V> RecordsAssert<K, V> records(Class<K> key, Class<V> value) {
         isNotNull();
         return new RecordsAssert<>(this, () -> {
-            Part keys = RecordReading.partOf(actual.cluster(), key, true, awaitsProof());
+            Part keys = RecordReading.partOf(actual.cluster(), key, true);
             try {
-                return new RecordReading<>(keys, RecordReading.partOf(actual.cluster(), value, false, awaitsProof()));
+                return new RecordReading<>(keys, RecordReading.partOf(actual.cluster(), value, false));
             } catch (RuntimeException e) {
                 keys.reader().close();
                 throw e;
@@ -303,6 +309,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
         return checkTopic(
                 "count of records",
                 Integer.toString(count),
+                true,
                 TopicRecords.MOST_SHOWN,
                 records -> records.count() == count ? null : Long.toString(records.count()),
                 records -> records.count() < count
@@ -389,17 +396,19 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      */
     public TopicAssert containsValues(@Nullable String @Nullable ... values) {
         GivenValues given = GivenValues.of(values);
-        return checkRecords(
+        return checkTopic(
                 "values",
                 "with each of " + Difference.shown(given.texts()),
+                false,
+                Integer.MAX_VALUE,
                 records -> listed("without ", given.filter(records, false)),
                 records -> storiesOf(records, given.plain(given.texts()), false),
                 records -> given.mismatchOf(records, given.filter(records, false), List.of()));
     }
 
     /**
-     * Verifies that none of these values occurs. With {@link #eventually()} it passes at the first check that finds
-     * none of them, which does not prove that none arrives later. {@link #whenProcessed} proves that.
+     * Verifies that none of these values occurs. With {@link #eventually()} it waits for consumers that work on this test's
+     * input, which does not prove that none arrives later. {@link #whenProcessed} proves that.
      */
     public TopicAssert doesNotContainValues(@Nullable String @Nullable ... values) {
         GivenValues given = GivenValues.of(values);
@@ -466,35 +475,71 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
         return String.valueOf(RecordText.exactValue(record));
     }
 
-    /** Checks an expectation on the records. The check returns null if it is met, and the actual value otherwise. */
+    /** Checks a claim that one more record can make false. The check returns null if it is met, and the actual value otherwise. */
     private TopicAssert checkRecords(
             String what,
             String expected,
             Function<TopicRecords, @Nullable String> check,
             Telling telling,
             Function<TopicRecords, @Nullable Mismatch> mismatch) {
-        return checkTopic(what, expected, Integer.MAX_VALUE, check, telling, mismatch);
+        return checkTopic(what, expected, true, Integer.MAX_VALUE, check, telling, mismatch);
     }
 
     private TopicAssert checkTopic(
             String what,
             String expected,
+            boolean isAboutAll,
             int mostKept,
             Function<TopicRecords, @Nullable String> check,
             Telling telling,
             Function<TopicRecords, @Nullable Mismatch> mismatch) {
         isNotNull();
-        return check(
-                subject(() -> look(mostKept).map(records -> worstOutcome(records, check))),
-                new Expectation<>(
-                        qualified(what),
-                        expected,
-                        records -> {
-                            String other = check.apply(records);
-                            return other == null ? new Met() : new NotYet(other);
-                        },
-                        state -> told(telling, (TopicRecords) state),
-                        mismatch));
+        Subject<TopicRecords> subject = subject(() -> look(mostKept).map(records -> worstOutcome(records, check)));
+        Expectation<TopicRecords> expectation = new Expectation<>(
+                qualified(what),
+                expected,
+                records -> {
+                    String other = check.apply(records);
+                    return other == null ? new Met() : new NotYet(other);
+                },
+                state -> told(telling, (TopicRecords) state),
+                mismatch);
+        if (isAboutAll) {
+            checkAll(
+                    () -> check.apply(TopicRecords.none(actual.name(), selection)) == null,
+                    chain -> chain.check(subject, expectation));
+        } else {
+            check(subject, expectation);
+        }
+        return this;
+    }
+
+    /**
+     * Checks a claim that one more record can make false.
+     *
+     * @param holdsWhenEmpty tells whether the claim holds for a topic without records
+     * @param claim checks the claim with the waits of the chain that it gets
+     */
+    void checkAll(BooleanSupplier holdsWhenEmpty, Consumer<TopicAssert> claim) {
+        if (patience() instanceof Eventually eventually && input == null) {
+            PendingPolls polls = new PendingPolls(this, eventually);
+            boolean wasPending = polls.isPending();
+            claim.accept(this);
+            if ((wasPending || polls.isPending()) && holdsWhenEmpty.getAsBoolean()) {
+                polls.await();
+                claim.accept(withOnly(polls.rest()));
+            }
+        } else {
+            claim.accept(this);
+        }
+        ExactClaims.of(actual.cluster()).onPassed(() -> claim.accept(withOnly(null)));
+    }
+
+    /** Returns assertions on the same records that have no other wait than this. */
+    private TopicAssert withOnly(@Nullable Patience patience) {
+        TopicAssert same = new TopicAssert(actual, selection, patience);
+        same.info.description(info.description());
+        return same;
     }
 
     /** Returns an outcome of the open transactions that fails the check, if there is one. */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  *
  * @param name the topic's name
  * @param selection says which of the topic's records these are
- * @param partitions the state of all partitions, at least one
+ * @param partitions the state of all partitions
  * @param byPartition the records of each partition, in order
  * @param count the number of records, including those that were not kept
  * @param open how many of these records belong to open transactions, by producer id; empty if their outcome does not matter
@@ -127,6 +127,11 @@ record TopicRecords(
                 remarks + "\nOpen transactions have " + counted(openCount) + " here, and this is the topic if "
                         + outcome
                         + ". An assertion must hold however they end. To count their records now, use readUncommitted(); to leave them out, readCommitted().");
+    }
+
+    /** Returns the topic as if it had no records, and no partitions. */
+    static TopicRecords none(String name, RecordSelection selection) {
+        return new TopicRecords(name, selection, List.of(), new TreeMap<>(), 0, new TreeMap<>(), "");
     }
 
     static String counted(long count) {

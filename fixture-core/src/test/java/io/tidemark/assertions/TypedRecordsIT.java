@@ -193,6 +193,15 @@ class TypedRecordsIT {
     }
 
     @Test
+    void fieldThatStaysEmptyFailsAClaimThatItsDefaultWouldPass() {
+        send(0, "a", "{'order_id':'a'}");
+
+        assertThatThrownBy(() -> bills(LONG)
+                        .anySatisfy(bill -> assertThat(bill.value().orderId()).isNull()))
+                .hasMessageContainingAll("order_id", "stay empty in the object");
+    }
+
+    @Test
     void noRecordSatisfiesNothing() {
         assertThatThrownBy(() ->
                         assertThat(topic).records(String.class, Bill.class).anySatisfy(bill -> {}))
