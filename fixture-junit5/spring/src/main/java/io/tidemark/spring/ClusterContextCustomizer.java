@@ -87,10 +87,11 @@ record ClusterContextCustomizer(DeclaredClusters declared) implements ContextCus
         for (String property : ADDRESS_PROPERTIES) {
             properties.put(property, clusters.main().bootstrapServers());
         }
-        // Spring passes these to every client of the application.
+        // Spring passes these to every client of the application. A copy of its own store has the cluster's entries
+        // too.
         clusters.main().clientConfig().forEach((name, value) -> {
             if (!name.equals("bootstrap.servers")) {
-                properties.put("spring.kafka.properties." + name, value);
+                properties.putIfAbsent("spring.kafka.properties." + name, value);
             }
         });
         clusters.byName().forEach((name, cluster) -> {

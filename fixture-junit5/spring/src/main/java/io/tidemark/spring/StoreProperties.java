@@ -3,6 +3,7 @@ package io.tidemark.spring;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterStores;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,61 @@ final class StoreProperties {
                 stores.replaceStore("spring.kafka." + client + "properties.ssl." + kind + "store.", kind, false);
             }
         }
+        List.of("trust", "key").forEach(stores::matchPasswords);
         return stores.overrides;
+    }
+
+    /**
+     * Gives each client the type and the passwords of the store that it gets. Spring merges {@code ssl.*}, {@code properties.*} and
+     * then the same two of the client, and the cluster's settings are in the second. So a password may outlive its store.
+     */
+    private void matchPasswords(String kind) {
+        String common = "spring.kafka.properties.ssl." + kind + "store.";
+        Map<String, String> config = cluster.clientConfig();
+        String password = config.get("ssl." + kind + "store.password");
+        if (password == null || isSetByTest(common + "location")) {
+            return;
+        }
+        List<Object> ofCluster =
+                List.of(Objects.requireNonNull(config.get("ssl." + kind + "store.type")), password, password);
+        List<Object> ofAll = matchPasswords(common, kind, ofCluster);
+        String keyPassword = keyPasswordOf("spring.kafka.ssl.key-store-");
+        if (kind.equals("key") && (isSet(keyPassword) || overrides.containsKey(keyPassword))) {
+            overrides.putIfAbsent(keyPasswordOf(common), password);
+        }
+        for (String client : CLIENTS.subList(1, CLIENTS.size())) {
+            String ofSpring = "spring.kafka." + client + "ssl." + kind + "-store-";
+            if (!isSetByTest(ofSpring + "location")) {
+                matchPasswords(
+                        "spring.kafka." + client + "properties.ssl." + kind + "store.",
+                        kind,
+                        matchPasswords(ofSpring, kind, ofAll));
+            }
+        }
+    }
+
+    /**
+     * Overrides the properties below a prefix that name no store of their own, and returns the values that hold after them.
+     *
+     * @param inherited the type, the password and the key password of the store that a client has before these properties
+     */
+    private List<Object> matchPasswords(String prefix, String kind, List<Object> inherited) {
+        List<String> names = kind.equals("key")
+                ? List.of(prefix + "type", prefix + "password", keyPasswordOf(prefix))
+                : List.of(prefix + "type", prefix + "password");
+        List<Object> values = new ArrayList<>();
+        for (String name : names) {
+            Object value = inherited.get(values.size());
+            if (isSet(name) && !isSet(prefix + "location")) {
+                overrides.put(name, value);
+            }
+            values.add(overrides.getOrDefault(name, value));
+        }
+        return values;
+    }
+
+    private static String keyPasswordOf(String prefix) {
+        return prefix.replaceFirst("-?store", "") + "password";
     }
 
     /** @param isResource true if Spring reads the location, and false if Kafka does */
@@ -65,7 +120,7 @@ final class StoreProperties {
         Map<String, String> config = cluster.clientConfig();
         Path file = Path.of(Objects.requireNonNull(config.get(inKafka + "location")));
         String password = config.get(inKafka + "password");
-        String keyPassword = prefix.replaceFirst("-?store", "") + "password";
+        String keyPassword = keyPasswordOf(prefix);
         Map<String, String> ofCluster = new LinkedHashMap<>();
         ofCluster.put(prefix + "type", Objects.requireNonNull(config.get(inKafka + "type")));
         if (password != null) {

@@ -25,7 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.kafka.KafkaProperties;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.mock.env.MockEnvironment;
 
 @Timeout(120)
@@ -95,6 +99,42 @@ class StorePropertiesIT {
             }
             assertThat(config).containsEntry("ssl.key.password", "of-key");
             try (Admin admin = Admin.create(config)) {
+                assertThat(admin.describeCluster().clusterId().get()).isEqualTo(cluster.clusterId());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ssl.key-store-, ssl.key-password",
+        "ssl.key-store-, producer.ssl.key-password",
+        "ssl.key-store-, properties.ssl.key.password",
+        "properties.ssl.keystore., ssl.key-password",
+        "properties.ssl.keystore., producer.properties.ssl.key.password",
+        "producer.ssl.key-store-, producer.properties.ssl.key.password"
+    })
+    void aClientOfSpringBootConnectsWhereverItsKeyStoreIsNamed(String store, String keyPassword, @TempDir Path folder)
+            throws Exception {
+        KeyStore own = KeyStore.getInstance("PKCS12");
+        own.load(null, null);
+        Path file = folder.resolve("own.p12");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            own.store(out, "made-up".toCharArray());
+        }
+        environment.setProperty(
+                "spring.kafka." + store + "location",
+                store.endsWith("-") ? file.toUri().toString() : file.toString());
+        environment.setProperty("spring.kafka." + store + "password", "made-up");
+        environment.setProperty("spring.kafka." + keyPassword, "of-key");
+
+        try (Cluster cluster = Cluster.builder().security(Security.MUTUAL_TLS).start()) {
+            Map<String, Object> added = new HashMap<>(StoreProperties.replace(environment, cluster));
+            cluster.clientConfig()
+                    .forEach((name, value) -> added.putIfAbsent("spring.kafka.properties." + name, value));
+            environment.getPropertySources().addFirst(new MapPropertySource("cluster", added));
+            KafkaProperties bound = Binder.get(environment).bindOrCreate("spring.kafka", KafkaProperties.class);
+
+            try (Admin admin = Admin.create(bound.buildProducerProperties())) {
                 assertThat(admin.describeCluster().clusterId().get()).isEqualTo(cluster.clusterId());
             }
         }
