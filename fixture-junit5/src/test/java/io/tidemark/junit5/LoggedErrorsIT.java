@@ -134,11 +134,12 @@ class LoggedErrorsIT {
     }
 
     @Test
-    void theCauseIsInTheMessageOnlyOnRequest() {
-        assertThat(InnerRun.withEvidenceIn(folder, Failing.class).failure()).hasMessage("expected: <2> but was: <1>");
-
-        assertThat(InnerRun.with("tidemark.evidence.message", "true", Failing.class)
+    void theCauseIsInTheMessageUnlessThatIsTurnedOff() {
+        assertThat(InnerRun.with("tidemark.evidence.message", "false", Failing.class)
                         .failure())
+                .hasMessage("expected: <2> but was: <1>");
+
+        assertThat(InnerRun.withEvidenceIn(folder, Failing.class).failure())
                 .isExactlyInstanceOf(AssertionFailedError.class)
                 .hasMessageStartingWith(
                         "The application has failed: java.lang.IllegalStateException: no such customer, in ")

@@ -1,5 +1,6 @@
 package io.tidemark.junit5.report;
 
+import java.lang.reflect.Modifier;
 import java.util.stream.Stream;
 import org.opentest4j.AssertionFailedError;
 
@@ -13,12 +14,15 @@ final class FailureCopy {
         String message = cause + ".\n" + (failure.getMessage() == null ? "" : failure.getMessage());
         try {
             Throwable copy = copyOf(failure, message);
+            if (!message.equals(copy.getMessage())) {
+                return failure;
+            }
             if (copy.getCause() == null && failure.getCause() != null) {
                 copy.initCause(failure.getCause());
             }
             copy.setStackTrace(failure.getStackTrace());
             Stream.of(failure.getSuppressed()).forEach(copy::addSuppressed);
-            return message.equals(copy.getMessage()) ? copy : failure;
+            return copy;
         } catch (ReflectiveOperationException | IllegalStateException e) {
             return failure;
         }
@@ -35,6 +39,13 @@ final class FailureCopy {
                     ? new AssertionFailedError(message, failed.getExpected(), failed.getActual(), failed.getCause())
                     : new AssertionFailedError(message, failed.getCause());
         }
-        return type.getConstructor(String.class).newInstance(message);
+        return hasOwnFields(type) ? failure : type.getConstructor(String.class).newInstance(message);
+    }
+
+    /** A copy would lack these fields, such as the SQL state of an {@code SQLException}, which another extension may read. */
+    private static boolean hasOwnFields(Class<?> type) {
+        return Stream.<Class<?>>iterate(type, each -> each != Throwable.class, Class::getSuperclass)
+                .flatMap(each -> Stream.of(each.getDeclaredFields()))
+                .anyMatch(field -> !Modifier.isStatic(field.getModifiers()));
     }
 }

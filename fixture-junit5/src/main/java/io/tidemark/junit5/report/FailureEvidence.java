@@ -219,15 +219,17 @@ public final class FailureEvidence implements Consumer<Cluster> {
         }
     }
 
-    /** Returns the failure to report: with its cause in the message if the run asks for that, and otherwise as it is. */
+    /** Returns the failure to report: with its cause in the message, unless the run has turned that off. */
     public Throwable withCause(Throwable failure) {
         boolean isWanted = settings.apply(MESSAGE)
                 .map(UserText::strip)
                 .map(Boolean::parseBoolean)
-                .orElse(false);
+                .orElse(true);
         Optional<String> known = cause;
         cause = Optional.empty();
-        return isWanted && known.isPresent() ? FailureCopy.withMessage(failure, known.get()) : failure;
+        // The report on a repetition quotes what the test itself has said.
+        boolean isRepetition = settings.apply(NestedInvocation.IS_REPETITION).isPresent();
+        return isWanted && !isRepetition && known.isPresent() ? FailureCopy.withMessage(failure, known.get()) : failure;
     }
 
     private Evidence collect(Cluster cluster, @Nullable Throwable failure) {
