@@ -5,7 +5,7 @@ const readline = require('node:readline');
 const JAR = process.env.TIDEMARK_JAR ?? '../../fixture-core/standalone/target/tidemark.jar';
 const IMAGE = process.env.TIDEMARK_IMAGE;
 const COMMAND = IMAGE
-  ? ['docker', 'run', '--rm', '--interactive', '-p', '8080:8080', '-p', '9092-9094:9092-9094', IMAGE]
+  ? ['docker', 'run', '--rm', '--interactive', '-p', '127.0.0.1:8080:8080', '-p', '127.0.0.1:9092-9094:9092-9094', IMAGE]
   : ['java', '-jar', JAR];
 
 /** Starts a cluster. The options are those of the command line. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.broker.network.BusyPorts;
 import io.tidemark.broker.network.PortReservation;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.layout.EngineBridge;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -191,11 +192,12 @@ class OwnLayoutIT {
     }
 
     @Test
-    void onlyTheListenerForContainersIsBoundToAllInterfaces() throws Exception {
+    void listenersForContainersAreBoundOnlyToTheBridgeOfTheirEngine() throws Exception {
         try (Cluster cluster = Cluster.builder()
                 .advertisedListener("DOCKER://host.docker.internal:0")
                 .advertisedListener("PROXY://host.docker.internal:1909{id}")
-                .config("advertised.listeners", "PODMAN://host.containers.internal:0")
+                .config("advertised.listeners", "PODMAN://host.containers.internal:0,OPEN://host.containers.internal:0")
+                .config("listeners", "OPEN://0.0.0.0:0")
                 .start()) {
             ConfigResource broker = new ConfigResource(ConfigResource.Type.BROKER, "1");
             Config configs = Objects.requireNonNull(cluster.clients()
@@ -208,7 +210,10 @@ class OwnLayoutIT {
 
             assertThat(cluster.bootstrapServers("DOCKER")).isEqualTo("host.docker.internal:" + port);
             assertThat(configs.get("listeners").value().replaceAll(":[0-9]+", ""))
-                    .isEqualTo("DOCKER://0.0.0.0,PLAINTEXT://127.0.0.1,PODMAN://0.0.0.0,PROXY://127.0.0.1");
+                    .isEqualTo(
+                            "DOCKER://%s,OPEN://0.0.0.0,PLAINTEXT://127.0.0.1,PODMAN://%s,PROXY://127.0.0.1",
+                            EngineBridge.DOCKER.address().orElse("127.0.0.1"),
+                            EngineBridge.PODMAN.address().orElse("127.0.0.1"));
         }
     }
 

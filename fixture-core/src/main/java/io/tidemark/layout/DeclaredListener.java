@@ -22,14 +22,6 @@ public record DeclaredListener(
     /** The address at which nodes listen. */
     public static final String LOOPBACK = "127.0.0.1";
 
-    /** The names by which containers reach the machine of their engine. */
-    private static final List<String> OF_ENGINE = List.of("host.docker.internal", "host.containers.internal");
-
-    /** Returns true if containers know this machine by this name. */
-    public static boolean isHostOfContainers(String host) {
-        return OF_ENGINE.contains(host);
-    }
-
     /** Returns the port of a broker; 0 for any free port. */
     public int port(int position) {
         if (ports.size() == 1) {

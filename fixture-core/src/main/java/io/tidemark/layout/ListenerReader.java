@@ -77,7 +77,7 @@ final class ListenerReader {
         }
         List<Integer> ports = name.equals(main) ? portsOfMain(bound, brokers) : List.of();
         if (ports.isEmpty()) {
-            boolean isThisMachine = isLocal || DeclaredListener.isHostOfContainers(host);
+            boolean isThisMachine = isLocal || EngineBridge.behind(host).isPresent();
             ports = List.of(bound != null ? bound.port() : advertised != null && isThisMachine ? advertised.port() : 0);
         }
         int advertisedPort = advertised == null || advertised.port() == ports.get(0) ? 0 : advertised.port();

@@ -2,6 +2,7 @@ package io.tidemark.lifecycle;
 
 import io.tidemark.layout.DeclaredLayout;
 import io.tidemark.layout.DeclaredListener;
+import io.tidemark.layout.EngineBridge;
 import io.tidemark.node.ClusterListeners;
 import io.tidemark.security.Security;
 import io.tidemark.settings.AdvertisedAddress;
@@ -72,8 +73,9 @@ final class BrokerAddresses {
             DeclaredListener listener = declared.get(name);
             int fixed = listener == null ? 0 : listener.port(id - firstId);
             int port = fixed == 0 ? ports.reserve(0) : fixed;
-            bound.put(name, ClusterListeners.HOST + ":" + port);
-            advertised.put(name, ClusterListeners.checkedAddress(advertised(name, id, port), name, id));
+            String told = ClusterListeners.checkedAddress(advertised(name, id, port), name, id);
+            bound.put(name, hostFor(told, port) + ":" + port);
+            advertised.put(name, told);
         }
         if (hasReplicationListener) {
             String address = ClusterListeners.HOST + ":" + ports.reserve(0);
@@ -96,19 +98,19 @@ final class BrokerAddresses {
         SortedMap<String, String> addresses = new TreeMap<>(listeners.bound());
         addresses.replaceAll((name, address) -> {
             DeclaredListener listener = declared.get(name);
-            String advertised = Objects.requireNonNull(listeners.advertised().get(name));
-            return (listener != null && listener.isForOtherHosts()) || isForContainers(advertised, address)
-                    ? address.replace(ClusterListeners.HOST, ANY_HOST)
+            return listener != null && listener.isForOtherHosts()
+                    ? ANY_HOST + ":" + ClusterListeners.portOf(address)
                     : address;
         });
         return addresses;
     }
 
-    /** Returns true if containers are told the listener's own port, and not that of a proxy. */
-    private static boolean isForContainers(String advertised, String bound) {
-        int colon = advertised.lastIndexOf(':');
-        return DeclaredListener.isHostOfContainers(advertised.substring(0, colon))
-                && bound.endsWith(advertised.substring(colon));
+    /** Returns the address of an engine's bridge if its containers are told the listener's own port, and otherwise the loopback address. */
+    private static String hostFor(String advertised, int port) {
+        return EngineBridge.behind(advertised.substring(0, advertised.lastIndexOf(':')))
+                .filter(bridge -> ClusterListeners.portOf(advertised) == port)
+                .flatMap(EngineBridge::address)
+                .orElse(ClusterListeners.HOST);
     }
 
     /** Returns the name of the listener for links between brokers. */

@@ -4,6 +4,7 @@ import io.tidemark.layout.DeclaredListener;
 import io.tidemark.settings.ListenerNames;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
@@ -53,7 +54,8 @@ public record ClusterListeners(String main, SortedMap<String, String> bound, Sor
         SortedMap<String, String> newAdvertised = new TreeMap<>();
         advertised.forEach((name, address) -> {
             int port = ports.getAsInt();
-            newBound.put(name, HOST + ":" + port);
+            String listening = Objects.requireNonNull(bound.get(name));
+            newBound.put(name, listening.substring(0, listening.lastIndexOf(':') + 1) + port);
             newAdvertised.put(name, address.substring(0, address.lastIndexOf(':') + 1) + port);
         });
         return new ClusterListeners(main, newBound, newAdvertised);
