@@ -204,15 +204,15 @@ public final class ClusterNode {
 
     /**
      * Kills the node like {@link #kill()}, but without informing the controllers. As in production, they only notice
-     * when the broker's session expires after {@code broker.session.timeout.ms} (1 s here, 9 s by default in Kafka).
-     * Until then, the partitions that it led have no leader that clients can reach.
+     * when the broker's session expires. That takes Kafka's 9 s, unless the test sets {@code broker.session.timeout.ms}.
+     * Until then, the partitions that it led have no leader that clients can reach, and a restart waits.
      *
      * <pre>{@code
      * chaos.killSilently(1);
      * }</pre>
      */
     public void killSilently() {
-        node.killSilently(null);
+        node.killSilently(cluster.sessionKeeperFor(node));
     }
 
     void releaseSession() {
@@ -235,7 +235,7 @@ public final class ClusterNode {
      * Kills the broker like {@link #kill()}, and cuts its log of one partition as a power loss may do: it loses the batch that
      * contains an offset, and all later ones. Everything else stays on its disk.
      *
-     * @throws IllegalArgumentException if the broker has no replica of the partition, or has forced that batch to disk
+     * @throws IllegalArgumentException if the broker has no replica of the partition, or may have forced that batch to disk
      */
     public void losePower(PartitionHandle partition, long fromOffset) {
         List<Integer> replicas = partition.snapshot().replicaIds();
@@ -243,7 +243,7 @@ public final class ClusterNode {
             throw new IllegalArgumentException(
                     "Node [" + id() + "] has no replica of " + partition + "; name one of the brokers " + replicas);
         }
-        node.losePower(partition.topicPartition(), fromOffset);
+        node.losePower(partition.topicPartition(), fromOffset, nodes.view());
         cluster.failover().afterCrash(node);
     }
 

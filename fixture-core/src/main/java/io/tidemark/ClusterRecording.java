@@ -1,6 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.backend.Capability;
+import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.disk.TemporaryFolder;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
@@ -12,6 +13,7 @@ import io.tidemark.recording.RecordingFile.Header;
 import io.tidemark.recording.RecordingWriter;
 import io.tidemark.secrets.SecretRule;
 import io.tidemark.secrets.Secrets;
+import io.tidemark.settings.FixtureDefaults;
 import io.tidemark.state.TimelineEvent;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -85,6 +87,12 @@ public final class ClusterRecording {
                 .findFirst()
                 .orElse(endMs);
         Map<String, String> config = opened(cluster.running().configForAnyInstant());
+        if (!cluster.running().spec().declaredConfigs().contains(BrokerConfigs.BROKER_SESSION_TIMEOUT_MS)) {
+            // In the opened cluster it would count as the test's own, and shorten a silent kill.
+            config.remove(
+                    BrokerConfigs.BROKER_SESSION_TIMEOUT_MS,
+                    FixtureDefaults.forBrokers(1).get(BrokerConfigs.BROKER_SESSION_TIMEOUT_MS));
+        }
         Set<String> hidden = new TreeSet<>(config.keySet());
         config.entrySet().removeIf(entry -> SecretRule.hidesOfNode(entry.getKey(), entry.getValue(), secrets));
         hidden.removeAll(config.keySet());

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
+import io.tidemark.chaos.schedule.Schedule;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
 import java.util.List;
@@ -15,12 +16,14 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests that controllers are notified of a crashed node. Session and quorum timeouts are ten minutes here, so that a
@@ -142,6 +145,46 @@ class CrashNoticedIT {
             exact.createTopic("later", topic -> topic.replicas(0, 2));
 
             assertThat(exact.partition("orders", 0)).hasLeaderEpoch(0).hasIsr(1, 2);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void aSilentKillTakesKafkasNineSecondsAlsoIfTheControllerChanges() {
+        try (Cluster plain = Cluster.builder()
+                        .brokers(2)
+                        .controllers(3)
+                        .topic("orders", topic -> topic.replicas(0, 1, 2))
+                        .start();
+                Chaos chaos = Chaos.on(plain)) {
+            long beforeNanos = System.nanoTime();
+            chaos.killSilently(1).kill(plain.controller().id());
+
+            assertThat(plain.partition("orders", 0)).eventually().hasLeader(2);
+
+            assertThat(Duration.ofNanos(System.nanoTime() - beforeNanos)).isGreaterThan(Duration.ofMillis(8_500));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"config", "schedule", "heal"})
+    void aSilentKillIsQuickWith(String reason) {
+        Cluster.Builder builder = Cluster.builder().brokers(2).topic("orders", topic -> topic.replicas(0, 1, 2));
+        try (Cluster quick = (reason.equals("config") ? builder.config("broker.session.timeout.ms", "1000") : builder)
+                        .start();
+                Chaos chaos = Chaos.on(quick)) {
+            long beforeNanos = System.nanoTime();
+            switch (reason) {
+                case "schedule" ->
+                    Schedule.parse("at 0 ms killSilently 1\nat 1 ms restart 1")
+                            .play(quick, chaos, Duration.ofSeconds(20));
+                case "heal" -> chaos.killSilently(1).heal();
+                default -> chaos.killSilently(1);
+            }
+
+            assertThat(quick.partition("orders", 0)).eventually().hasLeader(2);
+
+            assertThat(Duration.ofNanos(System.nanoTime() - beforeNanos)).isLessThan(Duration.ofSeconds(8));
         }
     }
 

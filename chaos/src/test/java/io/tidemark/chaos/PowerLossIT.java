@@ -2,8 +2,10 @@ package io.tidemark.chaos;
 
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.tidemark.Cluster;
+import io.tidemark.PartitionHandle;
 import io.tidemark.state.NodeState;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +50,30 @@ class PowerLossIT {
             }
 
             assertThat(Story.consumeFrom(cluster, 0)).isEqualTo(Story.values(0, 600));
+        }
+    }
+
+    @Test
+    void aChosenLossTakesNoFlushedRecord() throws Exception {
+        try (Cluster cluster = Cluster.builder()
+                        .topic("orders", topic -> topic.config("flush.messages", "2"))
+                        .start();
+                Chaos chaos = Chaos.on(cluster)) {
+            PartitionHandle orders = cluster.partition("orders", 0);
+            Producer<String, String> producer = cluster.clients().producer(String.class, String.class);
+            for (String order : List.of("book", "pen", "ink")) {
+                producer.send(new ProducerRecord<>("orders", order)).get();
+            }
+
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> chaos.losePower(1, orders, 1))
+                    .withMessageContaining("below offset 2");
+            // A paused broker does not report how far it has flushed.
+            chaos.pause(1);
+            assertThatIllegalArgumentException().isThrownBy(() -> chaos.losePower(1, orders, 1));
+            chaos.resume(1).losePower(1, orders, 2).heal();
+
+            assertThat(cluster.topic("orders")).hasValues("book", "pen");
         }
     }
 

@@ -16,16 +16,18 @@ import java.util.concurrent.atomic.AtomicLong;
  * The records at the end of a replica's log that a power loss can take: those of the last segment, from the recovery point on.
  *
  * @param folder the folder of the replica
+ * @param reportedPoint the recovery point that the broker has just reported; -1 if only its checkpoint is known
  */
-public record UnforcedTail(Path folder, TopicPartition partition) {
+public record UnforcedTail(Path folder, TopicPartition partition, FlushPolicy policy, long reportedPoint) {
     private static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
 
-    /** @throws IllegalArgumentException if a record from this offset on was forced to disk */
+    /** @throws IllegalArgumentException if a record from this offset on may have been forced to disk */
     public void requireLosable(long fromOffset) {
-        long forcedEnd = Math.max(lastBaseOffset(), recoveryPoint());
+        long forcedEnd = Math.max(lastBaseOffset(), flushedBelow());
         if (fromOffset < forcedEnd) {
             throw new IllegalArgumentException("A power loss cannot cut " + partition + " at offset [" + fromOffset
-                    + "], because a new segment, a clean shutdown or a flush has forced the log to disk below offset "
+                    + "], because a new segment, a clean shutdown or a flush "
+                    + (reportedPoint < 0 ? "may have" : "has") + " forced the log to disk below offset "
                     + forcedEnd + ". Name that offset or a higher one");
         }
     }
@@ -46,12 +48,21 @@ public record UnforcedTail(Path folder, TopicPartition partition) {
         }
     }
 
+    private long flushedBelow() {
+        AtomicLong endOffset = new AtomicLong(lastBaseOffset());
+        ReplicaFiles.forEachIntactBatch(folder, batch -> endOffset.set(batch.nextOffset()));
+        // The report has the flushes of the timer. Records may have been appended since, and have caused another one.
+        return reportedPoint < 0
+                ? policy.flushedBelow(checkpoint(), endOffset.get())
+                : new FlushPolicy(policy.messages(), false).flushedBelow(reportedPoint, endOffset.get());
+    }
+
     private long lastBaseOffset() {
         Set<Long> baseOffsets = ReplicaFiles.segmentFiles(folder).keySet();
         return baseOffsets.stream().max(Long::compare).orElse(0L);
     }
 
-    private long recoveryPoint() {
+    private long checkpoint() {
         Path file = folder.resolveSibling(RECOVERY_POINTS);
         try {
             return new OffsetCheckpoint(FileSystemDisk.withoutForces(), file)

@@ -3,6 +3,7 @@ package io.tidemark.lifecycle;
 import io.tidemark.backend.Backend;
 import io.tidemark.backend.Capability;
 import io.tidemark.backend.ExistingCluster;
+import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.faults.control.MetadataReport;
@@ -25,6 +26,7 @@ import io.tidemark.node.ClusterView;
 import io.tidemark.node.Failover;
 import io.tidemark.node.Node;
 import io.tidemark.node.Readiness;
+import io.tidemark.node.SessionKeeper;
 import io.tidemark.security.ClusterSecurity;
 import io.tidemark.security.Security;
 import io.tidemark.settings.ClusterSpec;
@@ -32,6 +34,7 @@ import io.tidemark.settings.TopicSpec;
 import io.tidemark.timeline.FaultLog;
 import io.tidemark.waiting.Uninterrupted;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -49,6 +52,8 @@ import org.jspecify.annotations.Nullable;
  * it. Thread-safe.
  */
 public final class RunningCluster {
+    private static final Duration KAFKA_SESSION = Duration.ofSeconds(9);
+
     private final ClusterSpec spec;
     private final ClusterControl control;
     /** The cluster that the fixture only connects to; null if it starts the nodes. */
@@ -364,6 +369,25 @@ public final class RunningCluster {
     /** Returns the static configs of a node that are not the declared ones. */
     public SortedMap<String, String> changedConfigs(Node node) {
         return layout.configs().changesIn(layout.configs().of(node.id()));
+    }
+
+    /** Returns what makes the session of a broker last as long as in Kafka; null if the fixture has not shortened it, or if it is over. */
+    public @Nullable SessionKeeper sessionKeeperFor(Node broker) {
+        String name = BrokerConfigs.BROKER_SESSION_TIMEOUT_MS;
+        String shortMs = spec.config().get(name);
+        if (shortMs == null
+                || spec.declaredConfigs().contains(name)
+                || !shortMs.equals(controllerConfig().get(name))) {
+            return null;
+        }
+        MetadataReport metadata = currentView().metadata();
+        return metadata == null || !metadata.isActive(broker.id())
+                ? null
+                : new SessionKeeper(
+                        nodes,
+                        broker.id(),
+                        Objects.requireNonNull(metadata.brokerEpochs().get(broker.id())),
+                        KAFKA_SESSION.minusMillis(Long.parseLong(shortMs)));
     }
 
     public LeaderElection election() {

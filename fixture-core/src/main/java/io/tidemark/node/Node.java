@@ -11,6 +11,7 @@ import io.tidemark.broker.faults.control.BrokerCommand.AppendUnverified;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
 import io.tidemark.broker.faults.control.BrokerCommand.ControlPageCache;
 import io.tidemark.broker.faults.control.BrokerCommand.TakeSnapshot;
+import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
@@ -18,11 +19,13 @@ import io.tidemark.broker.protocol.message.ApiVersionsRequest;
 import io.tidemark.broker.protocol.message.ApiVersionsResponse;
 import io.tidemark.broker.protocol.message.DescribeLogDirsRequest;
 import io.tidemark.broker.protocol.message.DescribeLogDirsResponse;
+import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.control.ClusterControl;
 import io.tidemark.control.Obstacles;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.files.FlushPolicy;
 import io.tidemark.files.SegmentCorruption;
 import io.tidemark.files.UnforcedTail;
 import io.tidemark.layout.LogDirectories;
@@ -38,6 +41,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -473,10 +477,21 @@ public final class Node {
         losePower(() -> current.losePower(seed));
     }
 
-    /** Kills the node at once, cuts one of its logs at an offset, and informs the controllers. */
-    public synchronized void losePower(TopicPartition partition, long fromOffset) {
+    /**
+     * Kills the node at once, cuts one of its logs at an offset, and informs the controllers.
+     *
+     * @param view the current state of the cluster
+     */
+    public synchronized void losePower(TopicPartition partition, long fromOffset, ClusterView view) {
         require(Capability.LOSE_POWER);
-        UnforcedTail tail = new UnforcedTail(readableFolder(partition.toString()), partition);
+        NodeReport report = view.snapshots().get(id);
+        ReplicaSnapshot replica = report == null ? null : report.partitions().get(partition);
+        MetadataReport metadata = Objects.requireNonNullElse(view.metadata(), MetadataReport.EMPTY);
+        UnforcedTail tail = new UnforcedTail(
+                readableFolder(partition.toString()),
+                partition,
+                FlushPolicy.of(partition.topic(), id, metadata, specs.get().properties()),
+                replica == null ? -1 : replica.recoveryPoint());
         Uninterrupted.run(() -> tail.requireLosable(fromOffset));
         losePower(() -> current.kill());
         Uninterrupted.run(() -> tail.cut(fromOffset));

@@ -52,7 +52,7 @@ public final class FixtureDefaults {
         // The members of a test's groups start together, so there is no need to wait for more of them.
         values.put("group.initial.rebalance.delay.ms", "0");
         values.put("group.streams.initial.rebalance.delay.ms", "0");
-        // A killed broker is noticed within a second.
+        // A broker that is paused or cut off is noticed within a second.
         values.put("broker.heartbeat.interval.ms", "200");
         values.put("broker.session.timeout.ms", "1000");
         // A killed controller is noticed as fast, if others can take over.

@@ -92,6 +92,11 @@ final class LinkRequest extends PendingRequest {
     }
 
     @Override
+    public boolean isClosedByClient() {
+        return link.isClosedByPeer();
+    }
+
+    @Override
     public boolean isClientReachable() {
         return link.isReachable();
     }

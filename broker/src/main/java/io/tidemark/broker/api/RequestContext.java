@@ -76,6 +76,11 @@ public interface RequestContext {
     /** Returns whether the client's connection is open. A response to a closed connection is dropped. */
     boolean isConnectionOpen();
 
+    /** Returns whether the client or its operating system has closed the connection, and not this node. */
+    default boolean isClosedByClient() {
+        return false;
+    }
+
     /** Returns whether the client can be heard over the connection: it is open, and no fault holds back its data. */
     default boolean isClientReachable() {
         return isConnectionOpen();

@@ -96,6 +96,11 @@ public abstract class WrappedRequest implements RequestContext {
     }
 
     @Override
+    public final boolean isClosedByClient() {
+        return original.isClosedByClient();
+    }
+
+    @Override
     public final boolean isClientReachable() {
         return original.isClientReachable();
     }

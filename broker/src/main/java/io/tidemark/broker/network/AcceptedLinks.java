@@ -86,7 +86,7 @@ final class AcceptedLinks {
     }
 
     void close() {
-        new ArrayList<>(links.keySet()).forEach(Channel::close);
+        new ArrayList<>(links.values()).forEach(entry -> entry.link.close());
     }
 
     private static final class Entry {

@@ -232,6 +232,11 @@ final class LoginLink implements Link, FrameHandler {
     }
 
     @Override
+    public boolean isClosedByPeer() {
+        return real().isClosedByPeer();
+    }
+
+    @Override
     public boolean isReachable() {
         return real().isReachable();
     }

@@ -64,6 +64,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
     private final List<OutboundFrame> beforeOpen = new ArrayList<>();
     private boolean open;
     private boolean closed;
+    private boolean isClosedHere;
     private boolean readable = true;
     private boolean answering;
 
@@ -354,7 +355,9 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         if (cause instanceof IOException || closed) {
-            close(cause);
+            // The other end has reset the connection, as its system does for a killed process with unread data.
+            closeCause = closeCause == null ? cause : closeCause;
+            channel.close();
         } else {
             loop.fault(cause);
         }
@@ -392,6 +395,7 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
 
     @Override
     public void close() {
+        isClosedHere |= isOpen();
         channel.close();
     }
 
@@ -427,6 +431,11 @@ final class NettyLink extends ChannelInboundHandlerAdapter implements Link, Fram
     @Override
     public boolean isOpen() {
         return !closed && channel.isOpen();
+    }
+
+    @Override
+    public boolean isClosedByPeer() {
+        return !isOpen() && !isClosedHere;
     }
 
     @Override

@@ -268,7 +268,8 @@ public final class HostedPartitions implements MetadataListener {
                 replica.logStartOffset(),
                 replica.logEndOffset(),
                 false,
-                followers);
+                followers,
+                replica.log().recoveryPoint());
     }
 
     /** Returns a replica's registration in the newest metadata, which the replica may not have applied yet. */

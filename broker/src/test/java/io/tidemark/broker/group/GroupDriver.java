@@ -279,8 +279,8 @@ public final class GroupDriver {
         AtomicBoolean isOpen = connection;
         return new Connection() {
             @Override
-            public boolean isOpen() {
-                return isOpen.get();
+            public boolean isClosedByClient() {
+                return !isOpen.get();
             }
 
             @Override

@@ -1,6 +1,7 @@
 package io.tidemark.backend.apache;
 
 import io.tidemark.backend.BackendNode;
+import io.tidemark.backend.MetadataReports;
 import io.tidemark.backend.NodeSpec;
 import io.tidemark.backend.process.JvmCommand;
 import io.tidemark.backend.process.JvmProcess;
@@ -8,6 +9,7 @@ import io.tidemark.backend.proxy.NodeProxy;
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.SecurityConfigs;
+import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.control.NodeFaults;
 import io.tidemark.broker.faults.disk.DiskFaults;
@@ -16,6 +18,7 @@ import io.tidemark.broker.faults.event.NodeEvent.FailureExplained;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.time.SystemClock;
+import io.tidemark.files.FlushPolicy;
 import io.tidemark.waiting.Uninterrupted;
 import io.tidemark.waiting.Wait;
 import java.io.IOException;
@@ -202,8 +205,11 @@ final class ApacheKafkaNode implements BackendNode {
         Uninterrupted.run(() -> {
             kill();
             try {
+                MetadataReport metadata =
+                        new MetadataReports().of(new MetadataCopy(files.metadataLog()).upTo(Long.MAX_VALUE));
                 for (Path logDirectory : files.config().logDirs()) {
-                    new PowerLoss(seed).applyTo(logDirectory);
+                    new PowerLoss(seed, topic -> FlushPolicy.of(topic, spec.nodeId(), metadata, spec.properties()))
+                            .applyTo(logDirectory);
                 }
             } catch (IOException e) {
                 throw new UncheckedIOException("Could not simulate a power loss of " + this, e);

@@ -9,31 +9,40 @@ import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.RecordBatches;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.files.FlushPolicy;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
  * Cuts the logs of a killed broker at random positions, as a power loss may do. Kafka does not force records to disk, but
  * relies on replication. It forces a segment when it rolls the next one, and notes in a checkpoint up to which offset it
- * has forced a log. Only records after that are lost, in the last segment. The metadata log is forced and stays complete.
+ * has forced a log. Only records after that are lost, in the last segment. A log that {@code flush.messages} or {@code flush.ms} may have
+ * flushed since then stays complete, because Kafka does not report how far. The metadata log is forced and stays complete.
  */
 final class PowerLoss {
     private static final String RECOVERY_POINTS = "recovery-point-offset-checkpoint";
 
     private final RandomGenerator random;
+    private final Function<String, FlushPolicy> policies;
 
-    /** @param seed determines the positions */
-    PowerLoss(long seed) {
+    /**
+     * @param seed determines the positions
+     * @param policies returns the policy of a topic
+     */
+    PowerLoss(long seed, Function<String, FlushPolicy> policies) {
+        this.policies = policies;
         this.random = new SplittableRandom(seed);
     }
 
@@ -52,19 +61,20 @@ final class PowerLoss {
                     .filter(file -> file.toString().endsWith(".log"))
                     .max(Comparator.naturalOrder());
             if (last.isPresent()) {
-                cut(last.get(), recoveryPoints.getOrDefault(partition, 0L));
+                cut(last.get(), recoveryPoints.getOrDefault(partition, 0L), policies.apply(partition.topic()));
             }
         }
     }
 
-    private void cut(Path segment, long recoveryPoint) throws IOException {
-        long forced = 0;
-        for (RecordBatch batch : RecordBatches.of(Unpooled.wrappedBuffer(Files.readAllBytes(segment)))) {
-            if (batch.nextOffset() > recoveryPoint) {
-                break;
-            }
-            forced += batch.sizeInBytes();
-        }
+    private void cut(Path segment, long recoveryPoint, FlushPolicy policy) throws IOException {
+        List<RecordBatch> batches = new ArrayList<>();
+        RecordBatches.of(Unpooled.wrappedBuffer(Files.readAllBytes(segment))).forEach(batches::add);
+        long endOffset = batches.isEmpty() ? 0 : batches.get(batches.size() - 1).nextOffset();
+        long flushedBelow = policy.flushedBelow(recoveryPoint, endOffset);
+        long forced = batches.stream()
+                .filter(batch -> batch.nextOffset() <= flushedBelow)
+                .mapToLong(RecordBatch::sizeInBytes)
+                .sum();
         try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
             long size = random.nextLong(forced, channel.size() + 1);
             BusyFiles.retry(() -> channel.truncate(size));

@@ -86,6 +86,11 @@ public interface Network {
 
         boolean isOpen();
 
+        /** Returns whether the other end has closed an accepted link, and not this node. False if the network cannot tell. */
+        default boolean isClosedByPeer() {
+            return false;
+        }
+
         /** Returns whether data from the other end can arrive: the link is open, and no fault holds back its data. */
         default boolean isReachable() {
             return isOpen();

@@ -33,8 +33,8 @@ public final class Callers {
     static Connection connectionOf(RequestContext context) {
         return new Connection() {
             @Override
-            public boolean isOpen() {
-                return context.isConnectionOpen();
+            public boolean isClosedByClient() {
+                return context.isClosedByClient();
             }
 
             @Override

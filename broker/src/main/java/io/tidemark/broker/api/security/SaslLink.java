@@ -70,6 +70,11 @@ final class SaslLink implements Link {
     }
 
     @Override
+    public boolean isClosedByPeer() {
+        return real.isClosedByPeer();
+    }
+
+    @Override
     public boolean isReachable() {
         return real.isReachable();
     }

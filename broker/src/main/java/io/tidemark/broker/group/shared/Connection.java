@@ -5,8 +5,8 @@ public interface Connection {
     /** A connection that is unknown, because the member has not sent a request to this coordinator. */
     Connection UNKNOWN = new Connection() {
         @Override
-        public boolean isOpen() {
-            return true;
+        public boolean isClosedByClient() {
+            return false;
         }
 
         @Override
@@ -15,8 +15,8 @@ public interface Connection {
         }
     };
 
-    /** Returns false if the client or its operating system has closed the connection. */
-    boolean isOpen();
+    /** Returns true if the client or its operating system has closed the connection, and not the broker. */
+    boolean isClosedByClient();
 
     /** Returns whether the client that has sent the request may know of a topic. */
     default boolean mayDescribe(String topic) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * member. Sessions are not logged: after a failover they all begin again.
  *
  * <p>A killed process does not leave its group, and its session lasts long. With a disconnect timeout, the session also
- * ends when the member's connection has been closed for that time. A live member reconnects with its next heartbeat.
+ * ends that long after the member's client has closed its connection. A connection that the broker has closed says nothing about the
+ * member, which may wait for its {@code reconnect.backoff.ms}.
  */
 public final class Sessions {
     /** The number of checks within the disconnect timeout. The session ends if all of them find a closed connection. */
@@ -54,7 +55,7 @@ public final class Sessions {
         }
 
         Contact checked() {
-            return new Contact(connection, disconnectTimeoutMs, connection.isOpen() ? 0 : closedChecks + 1);
+            return new Contact(connection, disconnectTimeoutMs, connection.isClosedByClient() ? closedChecks + 1 : 0);
         }
     }
 

@@ -41,6 +41,7 @@ final class SimulatedLink implements Link {
     private int peerMachine;
     private boolean isOpen;
     private boolean isClosed;
+    private boolean isClosedHere;
     private boolean isReadable = true;
     private boolean isLost;
 
@@ -249,6 +250,7 @@ final class SimulatedLink implements Link {
     @Override
     public void close() {
         if (!isClosed) {
+            isClosedHere = true;
             sayClosed(null);
             closedFor(null);
         }
@@ -283,6 +285,11 @@ final class SimulatedLink implements Link {
     @Override
     public boolean isOpen() {
         return !isClosed;
+    }
+
+    @Override
+    public boolean isClosedByPeer() {
+        return isClosed && !isClosedHere;
     }
 
     @Override

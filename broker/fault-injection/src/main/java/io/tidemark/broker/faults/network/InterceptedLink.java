@@ -204,6 +204,11 @@ final class InterceptedLink implements Link {
         return real.isOpen();
     }
 
+    @Override
+    public boolean isClosedByPeer() {
+        return real.isClosedByPeer();
+    }
+
     /** Returns false while a fault delays the current request or its response. */
     @Override
     public boolean isReachable() {

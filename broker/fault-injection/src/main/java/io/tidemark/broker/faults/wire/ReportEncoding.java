@@ -92,6 +92,7 @@ final class ReportEncoding {
                 out.writeLong(replica.logEndOffset());
                 out.writeBoolean(replica.loading());
                 OFFSETS.write(out, replica.followerLogEndOffsets());
+                out.writeLong(replica.recoveryPoint());
             },
             in -> new ReplicaSnapshot(
                     TOPIC_PARTITION.read(in),
@@ -104,7 +105,8 @@ final class ReportEncoding {
                     LONG.read(in),
                     LONG.read(in),
                     BOOLEAN.read(in),
-                    OFFSETS.read(in)));
+                    OFFSETS.read(in),
+                    LONG.read(in)));
 
     private static final Encoding<InFlight> IN_FLIGHT = Encoding.of(
             (out, records) -> {

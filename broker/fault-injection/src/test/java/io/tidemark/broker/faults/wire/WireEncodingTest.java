@@ -206,7 +206,7 @@ class WireEncodingTest {
     @Test
     void repliesSurviveARoundTrip() {
         ReplicaSnapshot replica = new ReplicaSnapshot(
-                ORDERS, new Uuid(1, 2), true, 7, List.of(1, 2), 30, 25, 5, 31, true, Map.of(2, 30L));
+                ORDERS, new Uuid(1, 2), true, 7, List.of(1, 2), 30, 25, 5, 31, true, Map.of(2, 30L), 20);
         MetadataReport.Topic topic = new MetadataReport.Topic(
                 "orders",
                 new Uuid(1, 2),
