@@ -48,7 +48,8 @@ class LoggedErrorsIT {
         run.ended(0, 3, 0);
         assertThat(run.failures()).allSatisfy(failure -> assertThat(evidenceOf(failure))
                 .containsOnlyOnce("IllegalStateException")
-                .contains("The application has failed: java.lang.IllegalStateException: " + failure.getMessage()));
+                .contains("The application has failed: java.lang.IllegalStateException: "
+                        + failure.getMessage().replaceFirst(".*\n", "")));
     }
 
     @KafkaCluster
