@@ -231,7 +231,7 @@ public final class Clients implements AutoCloseable {
         return common(kind, all);
     }
 
-    private void check(String kind, Map<String, ?> settings, Set<String> known) {
+    void check(String kind, Map<String, ?> settings, Set<String> known) {
         Set<String> all = new HashSet<>(known);
         if (!forEveryKind.isEmpty()) {
             Stream.of(ProducerConfig.configNames(), ConsumerConfig.configNames(), AdminClientConfig.configNames())
