@@ -8,6 +8,7 @@ import io.tidemark.chaos.judge.run.DatabaseLogins;
 import io.tidemark.chaos.judge.run.Program;
 import io.tidemark.chaos.judge.run.RunScope;
 import io.tidemark.chaos.replay.loop.CannotReplay;
+import io.tidemark.chaos.stores.LastRestore;
 import java.net.InetSocketAddress;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,16 @@ record ReplayedTestApplication(TestApplication application) implements ReplayedA
         @Override
         public void addRedis(String name, InetSocketAddress address, String user, String password, int database) {
             stores.addRedis(name, address, new RedisLogin(user, password, database));
+        }
+
+        @Override
+        public void awaitRestore() {
+            LastRestore.awaitEnd(stores);
+        }
+
+        @Override
+        public void atEnd(Runnable action) {
+            stores.atClose(action);
         }
 
         @Override

@@ -16,6 +16,12 @@ public interface TestApplication {
         /** @param user one character for each byte, as is the password; empty if there is none */
         void addRedis(String name, InetSocketAddress address, String user, String password, int database);
 
+        /** Waits, for a limited time, until the stores are as the test has left them. Returns at once unless they are in a replay. */
+        void awaitRestore();
+
+        /** Runs an action when the test and its replays have ended. */
+        void atEnd(Runnable action);
+
         /** Returns the exception to throw for a store that could be neither read nor undone. */
         RuntimeException refusal(String reason);
     }

@@ -3,6 +3,7 @@ package io.tidemark.chaos.stores;
 import io.tidemark.chaos.judge.restore.SavedStores;
 import io.tidemark.chaos.time.SystemTime;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -26,6 +27,7 @@ public final class LastRestore implements AutoCloseable {
     private volatile boolean isClosing;
     private volatile boolean isExiting;
     private volatile boolean isRestored;
+    private volatile boolean hasCrashed;
 
     /** Fails if the JVM exits already. */
     public LastRestore(SavedStores stores, StoreGuard guard, Consumer<String> console) {
@@ -41,7 +43,10 @@ public final class LastRestore implements AutoCloseable {
         if (stores.names().isEmpty()) {
             return;
         }
+        // CI kills a cancelled job after some seconds, so the files come before any wait.
+        List<RescueFile> files = guard.rescue();
         console.accept("The JVM exits during a replay. Tidemark restores " + stores.names() + " first");
+        files.forEach(file -> console.accept(file.sentence()));
         await(FOR_APPLICATION, () -> isClosing || !guard.hasRunningWrites());
         // The interrupt ends the open replay. That cuts the connections of the application, which frees its locks.
         synchronized (this) {
@@ -54,11 +59,19 @@ public final class LastRestore implements AutoCloseable {
             restoring.setDaemon(true);
             restoring.start();
         }
-        if (!await(FOR_STORES, () -> isRestored)) {
-            console.accept("The stores are not restored after " + FOR_STORES.toSeconds()
-                    + " s, so they may keep the rows of a replay");
-            guard.rescue().forEach(console);
+        if (await(FOR_STORES, () -> isRestored) && !hasCrashed) {
+            // The last undo has written its own file for the rows that it could not bring back.
+            files.forEach(RescueFile::delete);
+            console.accept("The restore has ended"
+                    + (files.isEmpty() ? "" : ", so the files that were written before it are deleted"));
+        } else {
+            console.accept("The stores are not restored, so they may keep the rows of a replay");
         }
+    }
+
+    /** Returns when no replays are open, or when the restore at the exit of the JVM would have given up. */
+    public static void awaitEnd(SavedStores stores) {
+        await(FOR_APPLICATION.multipliedBy(2).plus(FOR_STORES), () -> !stores.isReplayed());
     }
 
     private static boolean await(Duration most, BooleanSupplier condition) {
@@ -79,6 +92,9 @@ public final class LastRestore implements AutoCloseable {
                 }
                 // No report will follow.
                 console.accept(String.valueOf(e.getMessage()));
+            } catch (RuntimeException | Error e) {
+                hasCrashed = true;
+                throw e;
             } finally {
                 isRestored = true;
             }

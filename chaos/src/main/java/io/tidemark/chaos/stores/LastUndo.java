@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Comes as near to the end of the test as it can. A row that is or may be somebody else's gives way only to a row of the test that has
- * the same unique key. The caller commits.
+ * Comes as near to the end of the test as it can. A row that is somebody else's stays. A new one that was written at the moment of the
+ * application's write gives way only to a row of the test that has the same unique key. The caller commits.
  */
 final class LastUndo {
     /** How long it waits for the locks of other transactions, before it goes on without the locked rows. */
@@ -29,19 +29,30 @@ final class LastUndo {
     private final List<ForeignKey> foreignKeys;
     private final SqlState now;
     private final SqlState wanted;
+    private final List<RowChange> merged;
     private final long startNanos;
     private final List<RowChange> edits;
     private final List<RowChange> displaced = new ArrayList<>();
     private final List<RowChange> locked = new ArrayList<>();
     private String obstacle = "";
 
-    /** @param startNanos when the first attempt has begun */
-    LastUndo(SqlDatabase store, List<ForeignKey> foreignKeys, SqlState now, SqlState wanted, long startNanos) {
+    /**
+     * @param merged the wanted rows that have values of somebody else. They keep the rows that they refer to
+     * @param startNanos when the first attempt has begun
+     */
+    LastUndo(
+            SqlDatabase store,
+            List<ForeignKey> foreignKeys,
+            SqlState now,
+            SqlState wanted,
+            List<RowChange> merged,
+            long startNanos) {
         this.store = store;
         this.session = store.session;
         this.foreignKeys = foreignKeys;
         this.now = now;
         this.wanted = wanted;
+        this.merged = merged;
         this.startNanos = startNanos;
         this.edits = now.changesTo(wanted);
     }
@@ -56,7 +67,7 @@ final class LastUndo {
         Savepoint start = session.connection().setSavepoint();
         SqlState undone = undoExcept(kept);
         Set<List<String>> edited = RowChange.addressesOf(edits);
-        Stream.concat(RowChange.without(foreign, childrenOfEdits(foreign)).stream(), doubtful.stream())
+        doubtful.stream()
                 .filter(change -> change.before() == null && edited.contains(change.address()))
                 .forEach(displaced::add);
         if (obstacle.isEmpty() || displaced.isEmpty()) {
@@ -76,7 +87,7 @@ final class LastUndo {
     /** Adds the new rows and their parents to the test's rows, so that the database tells which of them collide. */
     private void forgetThoseThatFit(SqlState undone) throws SQLException {
         RowStatements sql = new RowStatements(session.dialect());
-        Set<List<String>> needed = withParents(displaced);
+        Set<List<String>> needed = withParents(displaced, List.of());
         List<RowChange> rest = new ArrayList<>(now.changesTo(undone).stream()
                 .filter(edit -> edit.after() == null && needed.contains(edit.address()))
                 .toList());
@@ -96,7 +107,7 @@ final class LastUndo {
     }
 
     private SqlState undoExcept(List<RowChange> changes) throws SQLException {
-        Set<List<String>> kept = withParents(changes);
+        Set<List<String>> kept = withParents(changes, merged);
         obstacle = "";
         while (true) {
             kept.addAll(RowChange.addressesOf(locked));
@@ -138,23 +149,11 @@ final class LastUndo {
                 obstacle.isEmpty() ? "The table " + edit.table() + " cannot be restored, because " + reason : obstacle;
     }
 
-    /** Returns those of the rows that refer to a row that the undo would take away. */
-    private List<RowChange> childrenOfEdits(List<RowChange> changes) {
-        List<RowChange> children = new ArrayList<>();
-        for (ForeignKey key : foreignKeys) {
-            Set<List<String>> keys =
-                    in(key.parent(), edits).flatMap(key::changedKeysOf).collect(Collectors.toSet());
-            in(key.child(), changes)
-                    .filter(child -> key.referenceOf(child.after()).anyMatch(keys::contains))
-                    .forEach(children::add);
-        }
-        return children;
-    }
-
-    /** Returns the addresses of these rows, and of those that they refer to and that the undo would take away. */
-    private Set<List<String>> withParents(List<RowChange> changes) {
+    /** Returns the addresses of these rows, and of those that they or further rows refer to and that the undo would take away. */
+    private Set<List<String>> withParents(List<RowChange> changes, List<RowChange> further) {
         Set<List<String>> all = RowChange.addressesOf(changes);
-        List<RowChange> children = changes;
+        List<RowChange> children =
+                Stream.concat(changes.stream(), further.stream()).toList();
         while (!children.isEmpty()) {
             List<RowChange> parents = new ArrayList<>();
             for (ForeignKey key : foreignKeys) {
@@ -165,8 +164,7 @@ final class LastUndo {
                         .filter(edit ->
                                 edit.before() != null && key.changedKeysOf(edit).anyMatch(references::contains))
                         .filter(edit -> !all.contains(edit.address()))
-                        .forEach(edit ->
-                                parents.add(new RowChange(edit.table(), edit.id(), edit.after(), edit.before())));
+                        .forEach(edit -> parents.add(edit.reversed()));
             }
             all.addAll(RowChange.addressesOf(parents));
             children = parents;

@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -18,9 +20,8 @@ final class OtherSessions {
     /** The open calls of other services, each with the changes that its service may make. */
     private final Map<Object, Predicate<RowChange>> runningCalls = new HashMap<>();
 
-    private final Set<List<String>> written = new HashSet<>();
-    /** Those of the written rows whose first change was their insert. */
-    private final Set<List<String>> inserted = new HashSet<>();
+    /** By the addresses of the rows. */
+    private final Map<List<String>, OtherRow> written = new HashMap<>();
 
     /** Tells what has changed in a store between two moments. */
     interface Watch {
@@ -37,7 +38,7 @@ final class OtherSessions {
 
     /** Called before the store gets a write of the application. Returns what to call at its response. */
     synchronized Runnable onWrite() {
-        note(watch.stop());
+        catchUp();
         Object write = new Object();
         runningWrites.add(write);
         return () -> onResponse(write);
@@ -77,15 +78,28 @@ final class OtherSessions {
         runningWrites.clear();
     }
 
-    /** Holds the application's writes back during some work, which must itself {@link #note} what others change meanwhile. */
-    synchronized void during(Runnable work) {
-        note(watch.stop());
+    /**
+     * Holds the application's writes back during some work. That work first reads the store, and then calls {@link #catchUp}, so that no
+     * change falls between the two. It must itself {@link #note} what others change afterwards.
+     */
+    synchronized void duringReading(Runnable work) {
         try {
             work.run();
         } finally {
-            note(watch.stop());
+            catchUp();
             watchFromNow();
         }
+    }
+
+    /** Holds the application's writes back during some work, which must itself {@link #note} what others change meanwhile. */
+    synchronized void during(Runnable work) {
+        catchUp();
+        duringReading(work);
+    }
+
+    /** Notes what has changed since the last response, and stops watching. */
+    synchronized void catchUp() {
+        note(watch.stop());
     }
 
     synchronized void note(List<RowChange> changes) {
@@ -98,24 +112,25 @@ final class OtherSessions {
 
     /** Notes changes that no running write can have made. */
     synchronized void noteCertain(List<RowChange> changes) {
-        for (RowChange change : changes) {
-            if (written.add(change.address()) && change.before() == null) {
-                inserted.add(change.address());
-            }
-        }
+        changes.forEach(change -> written.merge(change.address(), OtherRow.of(change), OtherRow::and));
     }
 
     synchronized boolean hasWritten(RowChange change) {
-        return written.contains(change.address());
+        return written.containsKey(change.address());
     }
 
-    /** Returns true if somebody else has changed a row that was there before their first change. */
-    synchronized boolean hasTakenOver(RowChange change) {
-        return hasWritten(change) && !inserted.contains(change.address());
+    /** Returns what somebody else has done to the row of this change. */
+    synchronized Optional<OtherRow> rowOf(RowChange change) {
+        return Optional.ofNullable(written.get(change.address()));
+    }
+
+    /** Returns the addresses of the rows that somebody else has ever written, also of those that are as before now. */
+    synchronized Set<List<String>> addresses() {
+        return Set.copyOf(written.keySet());
     }
 
     /** Returns the tables that somebody else has ever written, also those that are as before now. */
     synchronized Set<String> tables() {
-        return written.stream().map(address -> address.get(0)).collect(Collectors.toSet());
+        return written.keySet().stream().map(address -> address.get(0)).collect(Collectors.toCollection(TreeSet::new));
     }
 }

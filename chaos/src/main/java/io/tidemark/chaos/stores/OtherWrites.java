@@ -28,6 +28,7 @@ record OtherWrites(List<RowChange> foreign, List<RowChange> doubtful, String evi
         List<RowChange> doubtful = new ArrayList<>();
         List<RowChange> ofUnreadCode = new ArrayList<>();
         List<String> evidence = new ArrayList<>();
+        Set<String> ofOthers = others.tables();
         changes.stream()
                 .collect(Collectors.groupingBy(RowChange::table, TreeMap::new, Collectors.toList()))
                 .forEach((table, rows) -> {
@@ -37,9 +38,9 @@ record OtherWrites(List<RowChange> foreign, List<RowChange> doubtful, String evi
                             evidence.add(
                                     "the table " + table + " has changed, although the application does not write it");
                         }
-                    } else if (rows.stream().anyMatch(others::hasWritten)) {
+                    } else if (ofOthers.contains(table)) {
                         rows.forEach(row -> (others.hasWritten(row) ? foreign : doubtful).add(row));
-                        evidence.add("the table " + table + " has changed while the application wrote nothing");
+                        evidence.add(evidenceOf(table));
                     } else if (!counts.cover(names.apply(table), rows)) {
                         doubtful.addAll(rows);
                         evidence.add("more rows of the table " + table
@@ -48,7 +49,16 @@ record OtherWrites(List<RowChange> foreign, List<RowChange> doubtful, String evi
                         ofUnreadCode.addAll(rows);
                     }
                 });
+        // The other writer may have given a row the very value that the last undo has left there.
+        ofOthers.stream()
+                .filter(table -> !SqlWatch.isOfDraws(table) && scope.has(table))
+                .forEach(table -> evidence.add(evidenceOf(table)));
         doubtful.addAll(evidence.isEmpty() ? List.of() : ofUnreadCode);
         return new OtherWrites(foreign, doubtful, evidence.stream().findFirst().orElse(""));
+    }
+
+    static String evidenceOf(String table) {
+        return "the table " + table
+                + " has changed while the application wrote nothing, or in a way that none of its statements explains";
     }
 }

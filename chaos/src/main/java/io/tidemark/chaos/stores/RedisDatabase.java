@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One database of a Redis server as a saved store. Its keys are undone whole, and its tables are the patterns of the keys. */
+/** One database of a Redis server as a saved store. Its keys are undone whole unless somebody else has changed them, and its tables are the patterns of the keys. */
 public final class RedisDatabase extends SavedStore<RedisDatabase.State> {
     /** What the JVM needs for a key, and for each of its elements, beside their bytes. */
     private static final int BYTES_OF_A_KEY = 150;
@@ -163,14 +163,14 @@ public final class RedisDatabase extends SavedStore<RedisDatabase.State> {
             if (before == null || after == null || before.type().equals("stream")
                     ? !Objects.equals(before, after)
                     : !before.hasContentOf(after)) {
-                changes.add(new RowChange(KeyPattern.of(key).ifHex(), key, summary(key, before), summary(key, after)));
+                changes.add(new RowChange(KeyPattern.of(key).ifHex(), key, cellsOf(before), cellsOf(after)));
             }
         }
         return changes;
     }
 
-    private static @Nullable Map<String, String> summary(String key, @Nullable Value value) {
-        return value == null ? null : Map.of("key", text(key));
+    static @Nullable Map<String, String> cellsOf(@Nullable Value value) {
+        return value == null ? null : RedisCells.of(value);
     }
 
     @Override
@@ -219,7 +219,7 @@ public final class RedisDatabase extends SavedStore<RedisDatabase.State> {
         return row.get("key") + (row.containsKey("field") ? " " + row.get("field") : "");
     }
 
-    private static String text(String bytes) {
+    static String text(String bytes) {
         return RecordText.shown(bytes.getBytes(ISO_8859_1));
     }
 

@@ -9,6 +9,7 @@ import io.tidemark.chaos.judge.restore.SavedStores;
 import io.tidemark.chaos.stores.RedisDatabase.State;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -47,11 +48,16 @@ final class RedisReplays implements StoreReplays<State> {
     private final Set<String> written = ConcurrentHashMap.newKeySet();
     /** The keys of the test that an undo has ever changed or deleted. */
     private final Set<String> taken = ConcurrentHashMap.newKeySet();
+    /** The last change that an undo has made to each key, since the end of the test. */
+    private final Map<String, RowChange> undone = new HashMap<>();
+
+    private final NamedFields fields = new NamedFields();
 
     private State target;
     /** Each key as the test or its last undo has left it. */
     private State left;
 
+    private boolean isFinishing;
     private boolean isAllPrepared;
     private boolean mayHaveWrittenAny;
     private boolean hasApplicationEnded;
@@ -71,9 +77,9 @@ final class RedisReplays implements StoreReplays<State> {
     @Override
     public void restore(State next) {
         target = next;
-        others.during(() -> {
+        others.duringReading(() -> {
             State now = store.read(new Budget());
-            List<RowChange> changes = store.changes(left, now);
+            List<RowChange> changes = changesUntil(now);
             requireNoOtherWriter(changes);
             bring(changes.stream().filter(change -> !isForeign(change)).map(RowChange::id), now, target);
         });
@@ -81,6 +87,7 @@ final class RedisReplays implements StoreReplays<State> {
         isAllPrepared = false;
         if (hasApplicationEnded) {
             written.clear();
+            fields.clear();
             mayHaveWrittenAny = false;
             hasApplicationEnded = false;
         }
@@ -132,6 +139,16 @@ final class RedisReplays implements StoreReplays<State> {
             }
             Runnable onResponse = others.onWrite();
             written.addAll(keys);
+            try {
+                // This write could overwrite what somebody else has just written.
+                requireNoOtherWriter(List.of());
+            } catch (CannotRestore e) {
+                onResponse.run();
+                throw e;
+            }
+            if (command != null) {
+                fields.onWrite(command.name(), keys, request.arguments());
+            }
             mayHaveWrittenAny |= isOpaque;
             watch.onWrite(keys, command == null ? mayHaveWrittenAny : isOpaque);
             return rows -> store.inReplays(replays -> onResponse.run());
@@ -191,12 +208,17 @@ final class RedisReplays implements StoreReplays<State> {
             differing.stream()
                     .filter(key -> keysOfTest.contains(key) && end.valueOf(key) != null)
                     .forEach(taken::add);
+            if (!isFinishing) {
+                store.requireUnfinished();
+            }
             if (!store.redis.replace(List.copyOf(differing), found, wanted.valuesOf(differing))) {
                 throw new IOException("somebody else changes its keys");
             }
             return differing;
         });
         left = left.with(keys.stream().filter(key -> !foreign.contains(key)).toList(), wanted::valueOf, nowMs);
+        store.changes(end, end.with(keys, left::valueOf, end.timeMs()))
+                .forEach(change -> undone.put(change.id(), change));
     }
 
     private static @Nullable Value withTimeLeft(State state, String key, long nowMs) {
@@ -236,16 +258,36 @@ final class RedisReplays implements StoreReplays<State> {
 
     @Override
     public void requireNoOtherWriter() {
-        others.during(() -> requireNoOtherWriter(store.changes(left, store.read(new Budget()))));
+        others.duringReading(() -> requireNoOtherWriter(changesUntil(store.read(new Budget()))));
+    }
+
+    /** Returns the changes since the last undo, and notes those among them that are somebody else's. */
+    private List<RowChange> changesUntil(State now) {
+        others.catchUp();
+        List<RowChange> changes = store.changes(left, now);
+        if (!mayHaveWrittenAny) {
+            changes.forEach(change -> others.noteCertain(
+                    written.contains(change.id())
+                            ? fields.beyond(change).stream().toList()
+                            : List.of(change)));
+        }
+        return changes;
     }
 
     private void requireNoOtherWriter(List<RowChange> changes) {
-        for (RowChange change : changes) {
-            if (isForeign(change) && !isWaived(change)) {
-                throw store.otherWriter(
-                        "a key " + change.table() + " has changed without a command of the application");
-            }
-        }
+        Stream.concat(changes.stream().filter(this::isForeign), ofOthers())
+                .filter(change -> !isWaived(change))
+                .findFirst()
+                .ifPresent(change -> {
+                    throw store.otherWriter(
+                            "a key " + change.table() + " has changed without a command of the application");
+                });
+    }
+
+    /** Returns a change without values for each key that somebody else has ever written, also if it is as before now. */
+    private Stream<RowChange> ofOthers() {
+        return others.addresses().stream()
+                .map(address -> new RowChange(address.get(0), address.get(1), Map.of(), Map.of()));
     }
 
     private boolean isWaived(RowChange change) {
@@ -256,19 +298,21 @@ final class RedisReplays implements StoreReplays<State> {
 
     @Override
     public void finish() {
+        isFinishing = true;
         List<String> sentences = new ArrayList<>();
         State last;
         try {
-            others.during(() -> undoAtLast(sentences));
+            others.duringReading(() -> undoAtLast(sentences));
             last = store.read(new Budget());
         } catch (CannotRestore e) {
             sentences.add(0, e.getMessage());
-            rescue().ifPresent(sentences::add);
+            rescue().map(RescueFile::sentence).ifPresent(sentences::add);
             throw new CannotRestore(String.join(". ", sentences));
         }
         List<String> differing = Stream.concat(
                         store.changes(left, last).stream().map(RowChange::id),
-                        taken.stream().filter(key -> left.valueOf(key) == null))
+                        Stream.concat(
+                                ofOthers().map(RowChange::id), taken.stream().filter(key -> left.valueOf(key) == null)))
                 .toList();
         List<RowChange> differences = store.changes(end, end.with(differing, last::valueOf, end.timeMs())).stream()
                 .filter(change -> !isWaived(change))
@@ -281,51 +325,71 @@ final class RedisReplays implements StoreReplays<State> {
         rescue(differences.stream()
                         .map(RowChange::id)
                         .filter(key -> mayHaveWrittenAny || written.contains(key) || taken.contains(key)))
+                .map(RescueFile::sentence)
                 .ifPresent(sentences::add);
         throw new CannotRestore(String.join(". ", sentences));
     }
 
     private void undoAtLast(List<String> sentences) {
         State now = store.read(new Budget());
-        List<RowChange> changes = store.changes(left, now);
-        boolean isShared = changes.stream().anyMatch(change -> isForeign(change) && !isWaived(change));
-        Set<String> kept = changes.stream()
+        List<RowChange> changes = changesUntil(now);
+        boolean isShared =
+                Stream.concat(changes.stream(), ofOthers()).anyMatch(change -> isForeign(change) && !isWaived(change));
+        Set<String> kept = Stream.concat(changes.stream(), ofOthers())
                 .filter(change -> isForeign(change)
                         || (isShared && !written.contains(change.id()) && !keysOfTest.contains(change.id())))
                 .map(RowChange::id)
-                .collect(Collectors.toCollection(HashSet::new));
-        // Where an undo has taken the test's key away, the other writer has worked on the key of a replay.
-        List<String> replaced = kept.stream().filter(taken::contains).toList();
-        replaced.forEach(kept::remove);
-        write("In " + store.name + ", the test's keys have replaced newer values, which", now, replaced.stream())
-                .ifPresent(sentences::add);
+                .collect(Collectors.toSet());
+        List<String> conflicts = new ArrayList<>();
+        List<RowChange> ofBoth = store.changes(end, end.with(kept, now::valueOf, end.timeMs())).stream()
+                .filter(change -> undone.containsKey(change.id()) || written.contains(change.id()) || mayHaveWrittenAny)
+                .toList();
+        for (RowChange change : ofBoth) {
+            if (others.rowOf(change)
+                    .filter(other ->
+                            other.conflictsWithReplays(change.before(), Optional.ofNullable(undone.get(change.id()))))
+                    .isPresent()) {
+                conflicts.add("the key " + RedisDatabase.text(change.id()));
+            }
+        }
+        store.onConflicts(conflicts).ifPresent(sentences::add);
         // Where somebody else writes, a key that only has aged may be theirs, such as a lock.
         Stream<String> due = left.keys()
                 .filter(key -> !Objects.equals(left.valueOf(key), end.valueOf(key))
                         || (expires(end.valueOf(key)) && (!isShared || keysOfTest.contains(key))));
         bring(Stream.concat(changes.stream().map(RowChange::id), due).filter(key -> !kept.contains(key)), now, end);
+        ofBoth.stream().filter(change -> undone.containsKey(change.id())).forEach(change -> others.rowOf(change)
+                .ifPresent(other -> merge(change.id(), now, other)));
+    }
+
+    /** Gives a key the test's fields back, except those of somebody else. It stays as it is if they have changed it again. */
+    private void merge(String key, State now, OtherRow other) {
+        Value found = now.valueOf(key);
+        List<List<String>> commands =
+                found == null ? List.of() : RedisCells.merging(key, end.valueOf(key), found, other);
+        if (!commands.isEmpty()) {
+            watch.onWrite(List.of(key), false);
+            store.retrying(
+                    "Restoring", () -> store.redis.runIfUnchanged(List.of(key), now.valuesOf(List.of(key)), commands));
+        }
     }
 
     @Override
-    public Optional<String> rescue() {
+    public Optional<RescueFile> rescue() {
         return rescue(Stream.concat(taken.stream(), written.stream()));
     }
 
-    private Optional<String> rescue(Stream<String> keys) {
-        return write("The test's keys that are not back in " + store.name, end, keys);
-    }
-
-    /** Writes the values that keys have in a state to a file, as input for {@code redis-cli}. */
-    private Optional<String> write(String subject, State state, Stream<String> keys) {
+    /** Writes the values that keys have at the end of the test to a file, as input for {@code redis-cli}. */
+    private Optional<RescueFile> rescue(Stream<String> keys) {
         List<String> commands = new ArrayList<>();
-        state.valuesOf(keys.toList())
+        end.valuesOf(keys.toList())
                 .forEach((key, value) -> commands.add("RESTORE " + quoted(key) + " "
-                        + (value.expiryMs() == 0 ? 0 : Math.max(1, value.expiryMs() - state.timeMs())) + " "
+                        + (value.expiryMs() == 0 ? 0 : Math.max(1, value.expiryMs() - end.timeMs())) + " "
                         + quoted(value.dump()) + " REPLACE"));
         if (!commands.isEmpty()) {
             commands.add(0, "SELECT " + store.database);
         }
-        return RescueFile.write(subject, ".redis", commands);
+        return RescueFile.write("The test's keys that are not back in " + store.name, ".redis", commands);
     }
 
     /** @param bytes one character for each byte */

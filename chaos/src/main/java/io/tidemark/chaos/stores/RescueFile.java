@@ -5,29 +5,43 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.LoggerFactory;
 
 /**
- * Writes rows that a store has lost to a file. The rows may have secrets, so it is a temporary file that only its owner can read, and
- * not one of the evidence that CI uploads.
+ * A file with rows that a store has lost. The rows may have secrets, so it is a temporary file that only its owner can read, and not one
+ * of the evidence that CI uploads.
+ *
+ * @param path empty if it could not be written
+ * @param sentence names the file for the user
  */
-final class RescueFile {
-    private RescueFile() {}
-
+record RescueFile(Optional<Path> path, String sentence) {
     /**
-     * Returns a sentence that names the file; none if there are no statements.
+     * Writes no file if there are no statements.
      *
      * @param subject says which rows these are
      * @param statements those that write the rows again
      */
-    static Optional<String> write(String subject, String extension, List<String> statements) {
+    static Optional<RescueFile> write(String subject, String extension, List<String> statements) {
         if (statements.isEmpty()) {
             return Optional.empty();
         }
         try {
             Path file = Files.write(Files.createTempFile("tidemark-rows-", extension), statements);
-            return Optional.of(subject + " are in " + file.toUri() + " as statements that write them again");
+            return Optional.of(new RescueFile(
+                    Optional.of(file), subject + " are in " + file.toUri() + " as statements that write them again"));
         } catch (IOException e) {
-            return Optional.of(subject + " are lost, because no file can be written in java.io.tmpdir: " + e);
+            return Optional.of(new RescueFile(
+                    Optional.empty(), subject + " are lost, because no file can be written in java.io.tmpdir: " + e));
+        }
+    }
+
+    void delete() {
+        try {
+            if (path.isPresent()) {
+                Files.deleteIfExists(path.get());
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(RescueFile.class).debug("{} cannot be deleted", path, e);
         }
     }
 }

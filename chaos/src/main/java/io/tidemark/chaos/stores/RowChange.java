@@ -94,11 +94,22 @@ record RowChange(
         if (before == null || after == null) {
             return Set.of();
         }
-        return Stream.concat(before.keySet().stream(), after.keySet().stream())
-                .filter(column -> !Objects.equals(
-                        row().get(column), Objects.requireNonNull(before).get(column)))
+        return changedCells().stream()
                 .map(column -> column.toLowerCase(Locale.ROOT))
                 .collect(Collectors.toSet());
+    }
+
+    /** Returns the exact names of the columns whose values differ, also if the row is new or gone. */
+    Set<String> changedCells() {
+        Map<String, String> from = Objects.requireNonNullElse(before, Map.of());
+        Map<String, String> to = Objects.requireNonNullElse(after, Map.of());
+        return Stream.concat(from.keySet().stream(), to.keySet().stream())
+                .filter(column -> !Objects.equals(from.get(column), to.get(column)))
+                .collect(Collectors.toSet());
+    }
+
+    RowChange reversed() {
+        return new RowChange(table, id, after, before);
     }
 
     /** Returns the row as it was last. */

@@ -15,7 +15,7 @@ final class RowsOfTest {
     private final SqlDatabase store;
     private final RowStatements sql;
     private final Set<List<String>> changedByTest;
-    /** Each as a change since the end of the test, by its address. */
+    /** What the undos have done to each row, as a change since the end of the test, by its address. */
     private final Map<List<String>, RowChange> taken = new ConcurrentHashMap<>();
 
     RowsOfTest(SqlDatabase store, SqlDialect dialect, List<RowChange> ownRun) {
@@ -26,16 +26,16 @@ final class RowsOfTest {
 
     /** @param left each table as the test or its last undo has left it */
     void onUndo(SqlState left) {
-        lackingIn(left).forEach(change -> taken.put(change.address(), change));
+        store.end().changesTo(left).forEach(change -> taken.put(change.address(), change));
     }
 
     boolean wasChangedByTest(RowChange change) {
         return changedByTest.contains(change.address());
     }
 
-    /** Returns true if an undo has ever changed or deleted the test's row at this address. */
-    boolean wasTaken(RowChange change) {
-        return taken.containsKey(change.address());
+    /** Returns how an undo has last changed, deleted or inserted the row at this address. */
+    Optional<RowChange> undoOf(RowChange change) {
+        return Optional.ofNullable(taken.get(change.address()));
     }
 
     private Stream<RowChange> lackingIn(SqlState state) {
@@ -45,20 +45,21 @@ final class RowsOfTest {
     /**
      * Writes the rows that a state lacks in some tables, and the taken rows of tables whose state is not known.
      *
-     * @return a sentence that names the file; none if no row is lacking
+     * @return no file if no row is lacking
      */
-    Optional<String> rescue(SqlState state, Predicate<String> tables, Predicate<String> isUnknown) {
+    Optional<RescueFile> rescue(SqlState state, Predicate<String> tables, Predicate<String> isUnknown) {
         List<RowChange> rows = new ArrayList<>(
                 lackingIn(state).filter(change -> tables.test(change.table())).toList());
         Set<List<String>> listed = RowChange.addressesOf(rows);
         taken.values().stream()
-                .filter(change -> isUnknown.test(change.table()) && !listed.contains(change.address()))
+                .filter(change ->
+                        change.before() != null && isUnknown.test(change.table()) && !listed.contains(change.address()))
                 .forEach(rows::add);
         return write("The test's rows that are not back in " + store.name, store.end(), rows);
     }
 
     /** Writes rows as they were before their changes, which is in the given state. */
-    Optional<String> write(String subject, SqlState state, List<RowChange> changes) {
+    Optional<RescueFile> write(String subject, SqlState state, List<RowChange> changes) {
         return RescueFile.write(
                 subject,
                 ".sql",

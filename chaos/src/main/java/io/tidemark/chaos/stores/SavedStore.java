@@ -40,6 +40,8 @@ public abstract class SavedStore<S> implements AutoCloseable {
     private @Nullable S first;
     private volatile @Nullable StoreReplays<S> replays;
     private boolean isFinished;
+    private volatile boolean isRescued;
+    private volatile String conflict = "";
 
     SavedStore(String name) {
         this.name = name;
@@ -125,16 +127,30 @@ public abstract class SavedStore<S> implements AutoCloseable {
         }
     }
 
-    /** Fails after {@link #finish}. When the JVM exits, that runs beside the replays, which must not undo the test's rows again. */
+    /** Fails after {@link #finish} or {@link #rescue}. When the JVM exits, that runs beside the replays, which must not undo the test's rows again. */
     final synchronized void requireUnfinished() {
-        if (isFinished) {
+        if (isFinished || isRescued) {
             throw new CannotRestore("The replays have ended");
         }
     }
 
-    /** See {@link StoreReplays#rescue}. */
-    final Optional<String> rescue() {
+    /** See {@link StoreReplays#rescue}. No undo takes further rows away afterwards. */
+    final Optional<RescueFile> rescue() {
+        isRescued = true;
         return Optional.ofNullable(replays).flatMap(StoreReplays::rescue);
+    }
+
+    /** Takes the names of the rows in which the replays and somebody else have changed one value, and returns a sentence about them. */
+    final Optional<String> onConflicts(List<String> rows) {
+        conflict = rows.isEmpty()
+                ? ""
+                : "Somebody else and the replays have both changed " + String.join(", and ", rows) + " in " + name
+                        + ". Their values stay, but may be based on those of a replay";
+        return conflict();
+    }
+
+    public final Optional<String> conflict() {
+        return Optional.of(conflict).filter(text -> !text.isEmpty());
     }
 
     /** Returns what tells whether the store has changed since this call. */

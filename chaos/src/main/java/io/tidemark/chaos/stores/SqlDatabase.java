@@ -170,6 +170,15 @@ public final class SqlDatabase extends SavedStore<SqlState> {
                         .values());
     }
 
+    /** Returns the table and the whole key of a row that the application has written. */
+    String nameOfRow(RowChange change) {
+        Map<String, String> key =
+                Objects.requireNonNull(shapes.get(change.table())).shown(change.row(), SqlShape.Column::isKey);
+        return key.isEmpty()
+                ? "a row of " + change.table()
+                : "the row (" + String.join(", ", key.values()) + ") of " + change.table();
+    }
+
     /** Returns the state at the last reading. Thread-safe. */
     SqlState known() {
         return known;

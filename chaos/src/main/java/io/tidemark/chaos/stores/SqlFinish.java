@@ -6,7 +6,10 @@ import io.tidemark.tables.ObjectName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -24,6 +27,9 @@ final class SqlFinish {
     private final long startNanos = SystemTime.nanos();
     /** What was in the way of the last attempt. */
     private final List<String> sentences = new ArrayList<>();
+
+    /** The names of the rows in which the replays and somebody else have changed one value. */
+    private final List<String> conflicts = new ArrayList<>();
 
     private int attempts;
 
@@ -56,25 +62,42 @@ final class SqlFinish {
                 table -> scope.has(table)
                         && !unread.contains(table)
                         && (writes.evidence().isEmpty() || !store.isIdTable(table)));
-        Set<List<String>> extra = RowChange.addressesOf(now.changesTo(wanted).stream()
-                .filter(edit -> edit.after() == null)
-                .toList());
-        List<RowChange> foreign = new ArrayList<>();
+        List<RowChange> edits = now.changesTo(wanted);
+        Set<List<String>> extra = RowChange.addressesOf(
+                edits.stream().filter(edit -> edit.after() == null).toList());
         List<RowChange> doubtful = new ArrayList<>(writes.doubtful());
         doubtful.removeIf(change -> !extra.contains(change.address()) && rowsOfTest.wasChangedByTest(change));
-        for (RowChange change : writes.foreign()) {
-            // Where an undo has taken the test's row away, the other writer has worked on the row of a replay.
-            if (!rowsOfTest.wasTaken(change) || extra.contains(change.address())) {
-                (change.before() == null && others.hasTakenOver(change) ? doubtful : foreign).add(change);
+        Map<List<String>, RowChange> foreign = new HashMap<>();
+        writes.foreign().forEach(change -> foreign.put(change.address(), change));
+        List<RowChange> merged = new ArrayList<>();
+        conflicts.clear();
+        for (RowChange edit : edits) {
+            OtherRow other = others.rowOf(edit).orElse(null);
+            if (other == null) {
+                continue;
+            }
+            Optional<RowChange> undone = rowsOfTest.undoOf(edit);
+            Map<String, String> found = edit.before();
+            Map<String, String> ofTest = edit.after();
+            if (other.without(wanted.shapeOf(edit.table()).computed()).conflictsWithReplays(ofTest, undone)) {
+                conflicts.add(store.nameOfRow(edit));
+            }
+            // Where an undo has changed the test's row, the columns that the other writer has not changed come back.
+            if (found != null && ofTest != null && undone.isPresent() && !other.wasInserted() && !other.wasDeleted()) {
+                Map<String, String> row = other.merged(ofTest, found);
+                wanted = wanted.updated(edit.table(), ofTest, row);
+                merged.add(new RowChange(edit.table(), edit.id(), ofTest, row));
+                foreign.remove(edit.address());
+            } else {
+                foreign.put(edit.address(), edit.reversed());
             }
         }
-        LastUndo undo = new LastUndo(store, links.foreignKeys, now, wanted, startNanos);
-        SqlState undone = undo.run(foreign, doubtful);
+        LastUndo undo = new LastUndo(store, links.foreignKeys, now, wanted, merged, startNanos);
+        SqlState undone = undo.run(List.copyOf(foreign.values()), doubtful);
         undo.obstacle().ifPresent(sentences::add);
-        Set<List<String>> ofOthers = RowChange.addressesOf(writes.foreign());
-        ofOthers.addAll(RowChange.addressesOf(doubtful));
+        Set<List<String>> inDoubt = RowChange.addressesOf(doubtful);
         List<RowChange> replaced = now.changesTo(undone).stream()
-                .filter(edit -> edit.before() != null && ofOthers.contains(edit.address()))
+                .filter(edit -> edit.before() != null && inDoubt.contains(edit.address()))
                 .toList();
         rowsOfTest
                 .write(
@@ -82,6 +105,7 @@ final class SqlFinish {
                                 + ", the test's rows have replaced newer ones with the same unique key, which",
                         now,
                         replaced)
+                .map(RescueFile::sentence)
                 .ifPresent(sentences::add);
         return undone;
     }
@@ -92,6 +116,7 @@ final class SqlFinish {
      * @param mayBeWritten accepts the tables to which a write of the application was let through
      */
     void conclude(SqlState last, SqlLinks links, Predicate<String> mayBeWritten) {
+        store.onConflicts(conflicts).ifPresent(sentences::add);
         List<RowChange> differences = new ArrayList<>(store.end().changesTo(last));
         differences.removeIf(change -> terms.waived().contains(change.table()) && !scope.has(change.table()));
         Set<String> unread = unreadIn(last);
@@ -99,6 +124,7 @@ final class SqlFinish {
                 + last.unread().get(table)));
         rowsOfTest
                 .rescue(last, table -> scope.has(table) && !store.isIdTable(table), unread::contains)
+                .map(RescueFile::sentence)
                 .ifPresent(sentences::add);
         try {
             others.during(() -> setCountersBack(last, links, mayBeWritten));

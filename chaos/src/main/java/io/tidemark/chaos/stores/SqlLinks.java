@@ -91,12 +91,22 @@ final class SqlLinks {
                 .filter(link -> link.name().mayBe(name));
     }
 
-    /** @param database the current one of the connection, if it leads to MySQL */
-    SqlReach ofStatement(String sql, String database) {
+    /**
+     * @param database the current one of the connection, if it leads to MySQL
+     * @param columns gets those that the statement sets
+     */
+    SqlReach ofStatement(String sql, String database, UpdatedColumns columns) {
         Search search = new Search();
         search.isOpaque = MOVES_ROWS.matcher(sql).find() || !Statements.isWhole(sql);
         (CALL.matcher(sql).matches() ? Optional.of(SqlWrite.ofCode(sql)) : SqlWrite.of(sql))
                 .ifPresent(write -> search.add(sql, write, database));
+        search.found.forEach((access, updates) -> {
+            if (access.verb() == Verb.UPDATE) {
+                boolean hasTrigger =
+                        find(Kind.TRIGGER, access.table()).findAny().isPresent();
+                updates.forEach(set -> columns.onUpdate(access.table(), hasTrigger ? Set.of() : set));
+            }
+        });
         return search.result();
     }
 

@@ -35,6 +35,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
     private final SqlCounters counters;
     private final WayBack wayBack;
     private final RowCounts counts = new RowCounts();
+    private final UpdatedColumns columns = new UpdatedColumns();
     private final RowsOfTest rowsOfTest;
     private final StubTables stubTables;
     /** The statements whose tables are prepared. */
@@ -47,6 +48,10 @@ final class SqlReplays implements StoreReplays<SqlState> {
     /** Each table as the test or its last undo has left it. */
     private SqlState left;
 
+    /** The tables of the scope, for the threads of the proxy. */
+    private volatile Set<String> reached = Set.of();
+
+    private boolean isFinishing;
     private boolean hasApplicationEnded;
     private volatile boolean hasNewDefinitions;
     private volatile boolean keepsSnapshots;
@@ -117,6 +122,13 @@ final class SqlReplays implements StoreReplays<SqlState> {
         }
         store.messages.onStatement(statement.name(), reach);
         Runnable onResponse = others.onWrite();
+        Optional<String> shared =
+                others.tables().stream().filter(reached::contains).findFirst();
+        if (shared.isPresent()) {
+            // This write could overwrite what the other writer has just committed.
+            onResponse.run();
+            throw store.otherWriter(OtherWrites.evidenceOf(shared.get()));
+        }
         return counts.onRequest(reach).andThen(rows -> {
             onResponse.run();
             if (DEFINITION.matcher(statement.name()).find()) {
@@ -165,6 +177,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
                 prepareWhileRunning(reach);
             }
             counts.onRequest(reach).accept(Witness.UNCOUNTED);
+            columns.onUnseen(reach);
             Set<List<String>> draws =
                     counters.drawsOf(tables.stream().map(store::nameOf).collect(Collectors.toSet()));
             return others.onCall(change -> tables.contains(change.table()) || draws.contains(change.address()));
@@ -190,7 +203,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
     private SqlReach reachOf(ServiceRequest statement) {
         return statement.language() == Language.SQL
                 ? usedDatabases.stream()
-                        .map(database -> links.ofStatement(statement.name(), database))
+                        .map(database -> links.ofStatement(statement.name(), database, columns))
                         .reduce(SqlReach.NONE, SqlReach::and)
                 : SqlReach.ANY;
     }
@@ -225,12 +238,8 @@ final class SqlReplays implements StoreReplays<SqlState> {
         store.requireUnfinished();
         write(
                 found -> {
-                    followNewDefinitions();
                     // A table that is new in the scope must not hide what has happened to it outside.
-                    others.noteCertain(left.changesTo(found).stream()
-                            .filter(change -> !scope.isWritten(change.table()))
-                            .toList());
-
+                    noteUnexplained(found);
                     scope.add(more, links.foreignKeys);
                     requireNoOtherWriter(found);
                     SqlState now = wayBack.isScopeProven() ? found : proveNewWrites(found);
@@ -240,6 +249,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
                 },
                 isDue);
         wayBack.onProven();
+        reached = left.tables().keySet().stream().filter(scope::has).collect(Collectors.toSet());
     }
 
     /** Returns the state with the tables that it has had to save for that. */
@@ -261,7 +271,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
      */
     private SqlState write(Step step, Predicate<String> isUndone) {
         Transaction transaction = new Transaction(step, isUndone);
-        others.during(() -> session.retrying("Restoring", transaction::attempt));
+        others.duringReading(() -> session.retrying("Restoring", transaction::attempt));
         return transaction.lastRead.orElseThrow();
     }
 
@@ -281,6 +291,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
 
         SqlState attempt() throws SQLException {
             SqlState now = store.begin(new Budget());
+            others.catchUp();
             if (committing.isPresent()
                     && committing.get().changesTo(now).size()
                             < lastRead.orElseThrow().changesTo(now).size()) {
@@ -294,6 +305,9 @@ final class SqlReplays implements StoreReplays<SqlState> {
             committing = Optional.of(step.run(now));
             // A commit may take effect although it fails.
             rowsOfTest.onUndo(left.with(committing.get(), isUndone));
+            if (!isFinishing) {
+                store.requireUnfinished();
+            }
             session.connection().commit();
             onCommit();
             others.watchFromNow();
@@ -336,6 +350,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
     public void trustUnseenWrites() {
         SqlReach reach = links.ofWrites(scope.changedByTest(), Verb.WRITES);
         others.suspend();
+        columns.onUnseen(reach);
         counts.onRequest(reach).accept(Witness.UNCOUNTED);
         if (scope.add(reach, links.foreignKeys)) {
             preparation = Preparation.REPEAT;
@@ -393,26 +408,37 @@ final class SqlReplays implements StoreReplays<SqlState> {
         }
     }
 
-    private OtherWrites otherWrites(SqlState now) throws SQLException {
+    /** Notes the changes since the last undo that no statement of the application can have made. */
+    private void noteUnexplained(SqlState now) throws SQLException {
         followNewDefinitions();
+        for (RowChange change : left.changesTo(now)) {
+            SqlShape table = (change.after() == null ? left : now).shapeOf(change.table());
+            others.noteCertain(
+                    columns.beyond(scope.reach(), table, change).stream().toList());
+        }
+    }
+
+    private OtherWrites otherWrites(SqlState now) throws SQLException {
+        noteUnexplained(now);
         return OtherWrites.among(left.changesTo(now), store::nameOf, scope, others, counts, terms.waived());
     }
 
     @Override
     public void finish() {
+        isFinishing = true;
         SqlFinish finish = new SqlFinish(store, scope, others, counters, rowsOfTest, terms);
         SqlState last;
         try {
             last = write(now -> finish.undo(now, otherWrites(now), links), table -> false);
         } catch (CannotRestore e) {
-            throw new CannotRestore(
-                    e.getMessage() + rescue().map(file -> ". " + file).orElse(""));
+            throw new CannotRestore(e.getMessage()
+                    + rescue().map(file -> ". " + file.sentence()).orElse(""));
         }
         finish.conclude(last, links, wayBack::wasWriteLetThrough);
     }
 
     @Override
-    public Optional<String> rescue() {
+    public Optional<RescueFile> rescue() {
         return rowsOfTest.rescue(store.known(), any -> true, any -> true);
     }
 }

@@ -67,6 +67,20 @@ record SqlRows(SqlShape shape, String version, Map<Integer, Bucket> buckets) {
                 .toList();
     }
 
+    /** Returns these rows with another one in place of one. */
+    SqlRows replacing(Map<String, String> row, Map<String, String> other) {
+        String old = shape.packed(row);
+        Map<Integer, Bucket> changed = new HashMap<>(buckets);
+        changed.replaceAll((number, bucket) -> bucket.rows.contains(old)
+                ? bucket.renewed(
+                        "",
+                        bucket.rows.stream()
+                                .map(one -> one.equals(old) ? shape.packed(other) : one)
+                                .toList())
+                : bucket);
+        return new SqlRows(shape, "", changed);
+    }
+
     Optional<Map<String, String>> anyRow() {
         return buckets.values().stream()
                 .flatMap(bucket -> bucket.rows.stream())

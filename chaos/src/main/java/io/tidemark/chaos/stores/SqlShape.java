@@ -87,6 +87,24 @@ record SqlShape(ObjectName name, List<Column> columns, String storage, boolean i
         }
     }
 
+    String packed(Map<String, String> row) {
+        StringBuilder packed = new StringBuilder();
+        columns.forEach(column -> pack(packed, row.get(column.name())));
+        return packed.toString();
+    }
+
+    /** Returns the names of the columns that the database computes from others. */
+    Set<String> computed() {
+        return columns.stream()
+                .filter(column -> column.source() == Source.COMPUTED)
+                .map(Column::name)
+                .collect(Collectors.toSet());
+    }
+
+    boolean isOnlyComputed(RowChange change) {
+        return change.verb() == SqlReach.Verb.UPDATE && computed().containsAll(change.changedCells());
+    }
+
     String idOf(Map<String, String> row) {
         StringBuilder packed = new StringBuilder();
         (keys().isEmpty() ? columns : keys()).forEach(column -> pack(packed, row.get(column.name())));

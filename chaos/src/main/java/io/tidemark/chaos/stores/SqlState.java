@@ -35,6 +35,13 @@ record SqlState(Map<String, SqlRows> tables, Map<String, String> unread) {
         return new SqlState(plain, unread);
     }
 
+    /** Returns this state after an update of one row. */
+    SqlState updated(String table, Map<String, String> row, Map<String, String> other) {
+        Map<String, SqlRows> changed = new TreeMap<>(tables);
+        changed.computeIfPresent(table, (name, rows) -> rows.replacing(row, other));
+        return new SqlState(changed, unread);
+    }
+
     SqlShape shapeOf(String table) {
         return Objects.requireNonNull(tables.get(table)).shape();
     }

@@ -214,7 +214,11 @@ final class SqlUndo {
             }
         }
         List<RowChange> edits = Stream.concat(
-                        state.changesTo(target).stream().filter(edit -> !kept.contains(edit.address())),
+                        state.changesTo(target).stream()
+                                .filter(edit -> !kept.contains(edit.address()))
+                                // A row that is merged from two has computed values that neither had.
+                                .filter(edit -> edit.after() == null
+                                        || !target.shapeOf(edit.table()).isOnlyComputed(edit)),
                         state.changesTo(start).stream()
                                 .filter(edit -> kept.contains(edit.address())
                                         || target.unread().containsKey(edit.table())))

@@ -47,6 +47,10 @@ final class SqlWatch implements OtherSessions.Watch, AutoCloseable {
         return new RowChange("", sequence.toString(), Map.of(), Map.of());
     }
 
+    static boolean isOfDraws(String table) {
+        return table.isEmpty();
+    }
+
     @Override
     public void start() {
         session.rollBack();

@@ -184,8 +184,8 @@ public final class StoreGuard implements Witness {
         return !runningWrites.isEmpty();
     }
 
-    /** Writes the test's rows that may be missing to files, and returns sentences that name them. */
-    List<String> rescue() {
+    /** Writes the test's rows that may be missing to files. */
+    List<RescueFile> rescue() {
         return all.stream().flatMap(store -> store.rescue().stream()).toList();
     }
 

@@ -34,8 +34,8 @@ public interface StoreReplays<S> {
     /** Leaves the store as the test has left it, and fails if reading it then shows a difference. */
     default void finish() {}
 
-    /** Writes the test's rows that may be missing to a file, and returns a sentence that names it. It needs neither the lock nor the server. */
-    default Optional<String> rescue() {
+    /** Writes the test's rows that may be missing to a file. It needs neither the lock nor the server. */
+    default Optional<RescueFile> rescue() {
         return Optional.empty();
     }
 

@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What holds for each kind of database. Each test has a database of its own, in which it also plays the application. */
@@ -575,7 +577,7 @@ abstract class DatabaseRestores {
     }
 
     @Test
-    void changeWhileTheApplicationDoesNotRunIsForeignAndGivesWayToTheTestsRow() throws Exception {
+    void valueThatBothHaveChangedStaysAndItsRowIsNamed() throws Exception {
         ownRun(pay());
         replay(pay());
         nextReplay();
@@ -583,9 +585,98 @@ abstract class DatabaseRestores {
 
         assertThatThrownBy(this::nextReplay).hasMessageContaining("wrote nothing");
 
-        stores.finish();
-        assertThat(rows("account", "payment")).containsExactly("1 o-1 c-7 30", "c-7 30 0", "c-8 5 0");
-        assertThat(RescueFiles.take(console)).singleElement().asString().contains("99");
+        Throwable failure = catchThrowable(stores::finish);
+        assertThat(rows("account", "payment")).containsExactly("1 o-1 c-7 30", "c-7 99 0", "c-8 5 0");
+        assertThat(failure).hasMessageContaining(stores.conflict().orElseThrow());
+        assertThat(failure).hasMessageContaining("both changed the row (c-7) of account in db");
+        assertThat(RescueFiles.take(failure)).singleElement().asString().contains("c-7", "30");
+    }
+
+    @Test
+    void otherColumnOfTheSameRowStaysAndNoFurtherWriteFollows() throws Exception {
+        run("alter table account add total int generated always as (balance + version)" + stored());
+        ownRun(pay());
+        replay(pay()[1]);
+        nextReplay();
+        run("update account set version = 1000 where id = 'c-7'");
+
+        assertThatThrownBy(() -> replay(pay()[1])).hasMessageContaining("Somebody else");
+
+        RescueFiles.take(catchThrowable(stores::finish));
+        assertThat(rows("account")).containsExactly("c-7 30 1000 1030", "c-8 5 0 5");
+        assertThat(stores.conflict()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            update account set version = 7 where id = 'c-7' | c-7 30 7, c-8 5 0
+            insert into account values ('c-9', 1, 0)        | c-7 30 0, c-8 5 0, c-9 1 0
+            delete from account where id = 'c-8'            | c-7 30 0
+            """)
+    void changeThatNoStatementExplainsStaysAlsoAtTheMomentOfTheApplicationsWrite(String foreign, String expected)
+            throws Exception {
+        ownRun(pay()[1]);
+        replay(pay()[1], pay()[1]);
+        LongConsumer done = announce("db", pay()[1]);
+        run(pay()[1], foreign);
+        done.accept(1);
+
+        assertThatThrownBy(this::nextReplay).hasMessageContaining("Somebody else");
+
+        RescueFiles.take(catchThrowable(stores::finish));
+        assertThat(rows("account")).containsExactly(expected.split(", "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            insert into account values ('a', 1, 0)          | update account set version = 7 where id = 'a'   | a 1 7, c-7 0 0, c-8 5 0
+            insert into account values ('a', 1, 0)          | delete from account where id = 'a'              | c-7 0 0, c-8 5 0
+            delete from account where id = 'c-8'            | insert into account values ('c-8', 9, 0)        | c-7 0 0, c-8 9 0
+            update account set balance = 3 where id = 'c-7' | update account set balance = 0 where id = 'c-7' | c-7 0 0, c-8 5 0
+            update account set balance = 3 where id = 'c-7' | delete from account where id = 'c-7'            | c-8 5 0
+            """)
+    void changeOfARowThatTheReplayHasWrittenStays(String own, String foreign, String expected) throws Exception {
+        ownRun(own);
+        replay(own);
+        run(foreign);
+
+        assertThatThrownBy(this::nextReplay).hasMessageContaining("Somebody else");
+
+        RescueFiles.take(catchThrowable(stores::finish));
+        assertThat(rows("account")).containsExactly(expected.split(", "));
+        assertThat(stores.conflict()).get().asString().contains(") of account");
+    }
+
+    @Test
+    void changeJustBeforeTheUndoReadsStays() throws Exception {
+        ownRun(pay()[1]);
+        replay(pay()[1]);
+        List<Connection> own = new ArrayList<>();
+        hook = (connection, sql) -> own.add(sql.equals("commit") ? connection : null);
+        stores.requireNoOtherWriter();
+        own.removeIf(Objects::isNull);
+        hook = (connection, sql) -> {
+            if (own.remove(connection)) {
+                run("update account set balance = 99 where id = 'c-7'");
+            }
+        };
+
+        assertThatThrownBy(this::nextReplay).hasMessageContaining("Somebody else");
+
+        assertThat(rows("account")).containsExactly("c-7 99 0", "c-8 5 0");
+    }
+
+    @Test
+    void columnOfSomebodyElseKeepsTheRowThatItRefersTo() throws Exception {
+        run("alter table account add paid int", "alter table account add foreign key (paid) references payment(id)");
+        ownRun(pay());
+        replay(pay());
+        run("update account set paid = 2 where id = 'c-7'");
+
+        RescueFiles.take(catchThrowable(stores::finish));
+
+        assertThat(rows("account", "payment"))
+                .containsExactly("1 o-1 c-7 30", "2 o-1 c-7 30", "c-7 30 0 2", "c-8 5 0 null");
     }
 
     @Test
@@ -605,16 +696,16 @@ abstract class DatabaseRestores {
                 "update payment set amount = 99",
                 "delete from payment; insert into payment(ord, amount) values ('o-1', 99)"
             })
-    void rowOfTheTestGetsItsUniqueKeyBack(String foreign) throws Exception {
+    void rowOfSomebodyElseKeepsItsUniqueKey(String foreign) throws Exception {
         run("create unique index one_for_an_order on payment(ord)");
         ownRun(pay());
         replay(pay());
         run(foreign.split("; "));
 
-        stores.finish();
+        Throwable failure = catchThrowable(stores::finish);
 
-        assertThat(rows("payment")).containsExactly("1 o-1 c-7 30");
-        assertThat(RescueFiles.take(console)).singleElement().asString().contains("99");
+        assertThat(rows("select ord, amount from payment")).containsExactly("o-1 99");
+        assertThat(RescueFiles.take(failure)).singleElement().asString().contains("o-1", "30");
     }
 
     @Test

@@ -55,6 +55,7 @@ public final class GeneratedDatabase implements GeneratedStore {
 
     private final List<String> drawnByOther = new ArrayList<>();
     private final List<Connection> openTransactions = new ArrayList<>();
+    private final List<String> marked = new ArrayList<>();
     private boolean isMeddling;
     private int writesOfOther;
 
@@ -434,6 +435,7 @@ public final class GeneratedDatabase implements GeneratedStore {
         try {
             if (meddling == Meddling.MARKS_THE_PAYMENT) {
                 run("update payment set changed = '2001-01-01 00:00:00' where ord = '" + order + "'");
+                marked.addAll(markedPayments());
             } else if (meddling != Meddling.KEEPS_A_TRANSACTION_OPEN) {
                 drawnByOther.add(drawAsOther());
             } else if (openTransactions.isEmpty()) {
@@ -445,6 +447,16 @@ public final class GeneratedDatabase implements GeneratedStore {
         } catch (SQLException e) {
             throw new AssertionError("The further program has failed", e);
         }
+    }
+
+    private List<String> markedPayments() throws SQLException {
+        return DatabaseServer.column(admin, "select id from payment where changed = '2001-01-01 00:00:00'");
+    }
+
+    @Override
+    public boolean assertMarksStay() throws SQLException {
+        assertThat(markedPayments()).as("the marked payments").containsAll(marked);
+        return !marked.isEmpty();
     }
 
     private String drawAsOther() throws SQLException {

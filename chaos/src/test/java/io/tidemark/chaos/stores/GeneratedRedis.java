@@ -1,6 +1,7 @@
 package io.tidemark.chaos.stores;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.Servers;
 import io.tidemark.chaos.gateway.redis.RedisLogin;
@@ -46,6 +47,7 @@ final class GeneratedRedis implements GeneratedStore {
     private final String denied;
     private final String ofOther;
     private final boolean marksKeys;
+    private final List<String> marked = new ArrayList<>();
     private boolean isMeddling;
     private int writesOfOther;
 
@@ -97,6 +99,7 @@ final class GeneratedRedis implements GeneratedStore {
                     pay(client, order, betweenRequests);
                     if (isMeddling) {
                         admin.set("seen:" + order, "exported");
+                        marked.add("seen:" + order);
                     }
                 }
             }
@@ -142,6 +145,12 @@ final class GeneratedRedis implements GeneratedStore {
     public boolean beginMeddling() {
         isMeddling = marksKeys;
         return isMeddling;
+    }
+
+    @Override
+    public boolean assertMarksStay() {
+        assertThat(marked).allSatisfy(key -> assertThat(admin.get(key)).isEqualTo("exported"));
+        return !marked.isEmpty();
     }
 
     @Override

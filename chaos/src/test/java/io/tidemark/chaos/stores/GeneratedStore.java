@@ -37,6 +37,9 @@ interface GeneratedStore extends AutoCloseable {
     /** Says that the test has ended. Returns true if a further program will now meddle with what the replays write or draw. */
     boolean beginMeddling();
 
+    /** Fails if a mark is gone that this program has put on a row of a replay. Returns true if it has marked one. */
+    boolean assertMarksStay() throws Exception;
+
     /** Ends the open transaction of that program. */
     default void endMeddling() throws Exception {}
 

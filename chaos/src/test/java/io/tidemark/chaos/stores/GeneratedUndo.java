@@ -49,6 +49,7 @@ final class GeneratedUndo {
     private final List<String> settledRows = new ArrayList<>();
 
     private final List<String> console = new ArrayList<>();
+    private final List<String> rescued = new ArrayList<>();
     private final AtomicInteger statementsUntilBreak = new AtomicInteger();
     private int chancesUntilOtherWrite;
     private int writesOfOther;
@@ -109,7 +110,7 @@ final class GeneratedUndo {
             long startNanos = System.nanoTime();
             Optional<CannotRestore> difference = attempt(stores::finish);
             store.endMeddling();
-            RescueFiles.take(difference + " " + console);
+            rescued.addAll(RescueFiles.take(difference + " " + console));
             boolean hasSecondWriter = isMeddled || writesOfOther > earlierWrites;
             if (!hasSecondWriter && stop.isEmpty()) {
                 // The server counts in whole milliseconds.
@@ -239,7 +240,17 @@ final class GeneratedUndo {
                 .as("the second writer's rows. %s", said)
                 .containsExactlyInAnyOrderElementsOf(rowsOfOther);
         boolean sparesSequences = hasSecondWriter || (!store.maySetSequences() && console.size() > 1);
-        assertThat(without(before, after, sparesSequences)).as("gone. %s", said).isEmpty();
+        List<String> gone = without(before, after, sparesSequences);
+        if (store.assertMarksStay() && !gone.isEmpty()) {
+            assertThat(stores.conflict())
+                    .as("the names of the marked rows. %s", said)
+                    .isPresent();
+            assertThat(rescued)
+                    .as("the file with the rows that are gone: %s. %s", gone, said)
+                    .hasSizeGreaterThanOrEqualTo(gone.size());
+            return Result.ROWS_LEFT_BESIDE_SECOND_WRITER;
+        }
+        assertThat(gone).as("gone. %s", said).isEmpty();
         List<String> added = without(after, before, sparesSequences);
         if (console.stream().anyMatch(line -> line.contains("the new large object"))) {
             added.removeIf(LARGE_OBJECT.asPredicate());

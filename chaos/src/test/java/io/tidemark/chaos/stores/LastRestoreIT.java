@@ -42,7 +42,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +92,7 @@ class LastRestoreIT {
         String output = terminate(Hanging.class, "hangs");
 
         assertThat(payments()).as(output).containsExactly("1 1");
+        assertThat(folder).isDirectoryNotContaining("glob:**tidemark-rows-*");
     }
 
     @Test
@@ -101,15 +101,22 @@ class LastRestoreIT {
     }
 
     @Test
-    @Tag("long")
-    void jvmExitsAndLeavesTheRowsInAFileIfTheUndoCannotBegin() throws Exception {
-        String output = terminate(Hanging.class, "blocks");
+    void rowsAreInAFileBeforeTheUndoBegins() throws Exception {
+        Process jvm = startReplay(Hanging.class, "blocks");
+        try {
+            jvm.toHandle().destroy();
+            String first = jvm.inputReader().lines().limit(2).collect(Collectors.joining("\n"));
+            jvm.destroyForcibly().waitFor();
 
-        assertThat(RescueFiles.take(output))
-                .as(output)
-                .singleElement()
-                .asString()
-                .startsWith("INSERT INTO");
+            assertThat(first).doesNotContain("not restored");
+            assertThat(RescueFiles.take(first))
+                    .as(first)
+                    .singleElement()
+                    .asString()
+                    .startsWith("INSERT INTO");
+        } finally {
+            jvm.destroyForcibly();
+        }
     }
 
     private List<String> payments() throws SQLException {
@@ -118,6 +125,16 @@ class LastRestoreIT {
 
     /** Returns what the JVM has printed after the signal. */
     private String terminate(Class<?> program, String argument) throws Exception {
+        Process jvm = startReplay(program, argument);
+        try {
+            jvm.toHandle().destroy();
+            return jvm.inputReader().lines().collect(Collectors.joining("\n"));
+        } finally {
+            jvm.destroyForcibly();
+        }
+    }
+
+    private Process startReplay(Class<?> program, String argument) throws Exception {
         Process jvm = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
                         "-XX:TieredStopAtLevel=1",
@@ -132,16 +149,11 @@ class LastRestoreIT {
                 .directory(folder.toFile())
                 .redirectErrorStream(true)
                 .start();
-        try {
-            List<String> earlier = new ArrayList<>();
-            assertThat(jvm.inputReader().lines().peek(earlier::add).anyMatch(READY::equals))
-                    .as("the replay has begun: %s", earlier)
-                    .isTrue();
-            jvm.toHandle().destroy();
-            return jvm.inputReader().lines().collect(Collectors.joining("\n"));
-        } finally {
-            jvm.destroyForcibly();
-        }
+        List<String> earlier = new ArrayList<>();
+        assertThat(jvm.inputReader().lines().peek(earlier::add).anyMatch(READY::equals))
+                .as("the replay has begun: %s", earlier)
+                .isTrue();
+        return jvm;
     }
 
     /** Prints to the real console, because a replay diverts {@code System.out}, and waits for the end of the JVM. */

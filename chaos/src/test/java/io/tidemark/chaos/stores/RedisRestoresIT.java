@@ -81,12 +81,16 @@ class RedisRestoresIT {
         stores.restore(before);
     }
 
-    /** Shows a command to the guard, as the proxy does, and runs it. */
-    private void replay(String name, String... arguments) throws IOException {
+    /** Shows a command to the guard, as the proxy does. */
+    private LongConsumer announce(String name, String... arguments) throws IOException {
         boolean isChange = !name.matches("GET|DBSIZE");
         ServiceRequest command = new ServiceRequest(
                 name, isChange, true, Language.REDIS, RedisCommand.of(name, List.of(arguments), true, isChange));
-        LongConsumer done = guard.before(new Witness.Request("cache", address, command, login, List.of(arguments)));
+        return guard.before(new Witness.Request("cache", address, command, login, List.of(arguments)));
+    }
+
+    private void replay(String name, String... arguments) throws IOException {
+        LongConsumer done = announce(name, arguments);
         redis.sendCommand(() -> name.getBytes(ISO_8859_1), arguments);
         done.accept(Witness.UNCOUNTED);
     }
@@ -166,15 +170,69 @@ class RedisRestoresIT {
     }
 
     @Test
-    void keyOfTheTestComesBackAfterAnotherProgramHasChangedThatOfAReplay() throws IOException {
+    void valueThatBothHaveChangedStaysAndItsKeyIsNamed() throws IOException {
         ownRun(address, () -> redis.set("paid:o-1", "30"));
         replay("SET", "paid:o-1", "30");
         redis.set("paid:o-1", "exported");
+        assertThatThrownBy(() -> replay("SET", "paid:o-1", "30")).isInstanceOf(IOException.class);
 
-        stores.finish();
+        Throwable failure = catchThrowable(stores::finish);
 
-        assertThat(redis.get("paid:o-1")).isEqualTo("30");
-        assertThat(RescueFiles.take(console)).last().asString().contains("RESTORE \"paid:o-1\" 0", "exported");
+        assertThat(redis.get("paid:o-1")).isEqualTo("exported");
+        assertThat(failure).hasMessageContaining("both changed the key paid:o-1 in cache");
+        assertThat(RescueFiles.take(failure)).last().asString().contains("RESTORE \"paid:o-1\" 0");
+    }
+
+    @Test
+    void keyOfAReplayThatSomebodyElseHasDeletedStaysDeleted() throws IOException {
+        ownRun(address, () -> redis.set("job", "30"));
+        replay("SET", "job", "30");
+        redis.del("job");
+
+        assertThatThrownBy(() -> stores.restore(before)).hasMessageContaining("Somebody else");
+
+        RescueFiles.take(catchThrowable(stores::finish));
+        assertThat(redis.exists("job")).isFalse();
+        assertThat(stores.conflict()).isPresent();
+    }
+
+    @Test
+    void fieldsAndMembersOfSomebodyElseStayBesideThoseOfTheTest() throws IOException {
+        redis.hset("account", Map.of("balance", "0", "credit", "0"));
+        redis.zadd("ranks", 1, "ann");
+        redis.sadd("paid", "o-0");
+        ownRun(address, () -> {
+            redis.hincrBy("account", "balance", 30);
+            redis.zincrby("ranks", 0.5, "ann");
+            redis.sadd("paid", "o-1");
+        });
+        replay("HINCRBY", "account", "balance", "60");
+        replay("ZADD", "ranks", "7", "ann");
+        replay("SADD", "paid", "o-2");
+        redis.hset("account", "credit", "1000");
+        redis.zadd("ranks", 2, "bob");
+        redis.srem("paid", "o-0");
+
+        RescueFiles.take(catchThrowable(stores::finish));
+
+        assertThat(redis.hgetAll("account")).isEqualTo(Map.of("balance", "30", "credit", "1000"));
+        assertThat(redis.zmscore("ranks", "ann", "bob")).containsExactly(1.5, 2.0);
+        assertThat(redis.smembers("paid")).containsExactly("o-1");
+        assertThat(stores.conflict()).isEmpty();
+    }
+
+    @Test
+    void fieldThatNoCommandNamesStaysAlsoAtTheMomentOfTheApplicationsWrite() throws IOException {
+        redis.hset("account", "balance", "0");
+        ownRun(address, () -> redis.hset("account", "balance", "30"));
+        LongConsumer done = announce("HSET", "account", "balance", "60");
+        redis.hset("account", Map.of("balance", "60", "credit", "1000"));
+        done.accept(Witness.UNCOUNTED);
+
+        assertThatThrownBy(() -> stores.restore(before)).hasMessageContaining("Somebody else");
+
+        RescueFiles.take(catchThrowable(stores::finish));
+        assertThat(redis.hgetAll("account")).isEqualTo(Map.of("balance", "30", "credit", "1000"));
     }
 
     @Test

@@ -3,13 +3,14 @@ package io.tidemark.chaos.stores;
 /** Switches one rule of the undo off, by one change of its source. */
 enum UndoMutant {
     LAST_UNDO_LEAVES_THE_ROWS_OF_A_REPLAY("SqlFinish", "&& !unread.contains(table)", "&& false", "H2", 1),
-    OTHER_SESSIONS_ARE_NOT_SEEN("OtherSessions", "written.contains(change.address())", "false", "H2", 7),
+    OTHER_SESSIONS_ARE_NOT_SEEN(
+            "OtherSessions", "runningCalls.values().stream().noneMatch(call -> call.test(change))", "false", "H2", 7),
     TRIGGER_REACHES_ALL_TABLES("SqlLinks", "isOpaque |= code.isEmpty();", "isOpaque = true;", "POSTGRES", 14),
     TABLE_WITH_HIDDEN_ROWS_IS_WRITTEN("WayBack", "whyUnread != null && !isHarmless", "false", "POSTGRES", 35),
     SECOND_DATABASE_IS_NOT_SAVED("SqlLinks", "table -> !home.isEmpty() &&", "table -> false &&", "MARIADB", 52),
     WAY_BACK_IS_NOT_REHEARSED("WayBack", "undo(undo(now, target, tables), store.end(), tables);", "", "MARIADB", 14),
     SEQUENCE_STAYS_AHEAD("SqlReplays", "counters.saveReached(links, withUndo);", "", "MARIADB", 6),
-    MARKED_ROW_OF_A_REPLAY_REPLACES_THE_TESTS("SqlFinish", "!rowsOfTest.wasTaken(change)", "true", "MARIADB", 13),
+    MARK_OF_SOMEBODY_ELSE_IS_UNDONE("SqlFinish", "List.copyOf(foreign.values())", "List.of()", "MARIADB", 13),
     ROW_OF_A_REPLAY_KEEPS_ITS_UNIQUE_KEY(
             "LastUndo", "obstacle.isEmpty() || displaced.isEmpty()", "true", "MARIADB", 18),
     SHARED_SEQUENCE_IS_SET_BACK("SqlCounters", "isShared.test(counter)", "false", "POSTGRES", 27),
@@ -18,7 +19,8 @@ enum UndoMutant {
     TRIGGER_DESTROYS_A_LARGE_OBJECT("UnsavedObjects", "atEnd.largeObjects().isEmpty()", "true", "POSTGRES", 19),
     QUOTED_NAME_IS_NORMALIZED(
             "../gateway/sql/Dialect", "translated(token.group(), SIGNS, MASKS)", "token.group()", "MARIADB", 4),
-    MARKED_KEY_OF_A_REPLAY_REPLACES_THE_TESTS("RedisReplays", "replaced.forEach(kept::remove);", "", "REDIS", 5),
+    MARKED_KEY_IS_UNDONE(
+            "RedisReplays", "!kept.contains(key)", "!kept.contains(key) || taken.contains(key)", "REDIS", 5),
     KEYS_EXPIRE_DURING_THE_REPLAYS("RedisReplays", "value.expiryMs() + passedMs", "value.expiryMs()", "REDIS", 12);
 
     /** The path of the file from this package, without its extension. */

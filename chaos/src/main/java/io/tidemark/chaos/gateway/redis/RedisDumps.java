@@ -165,6 +165,22 @@ public final class RedisDumps implements AutoCloseable {
      */
     public boolean replace(List<String> keys, Map<String, Value> expected, Map<String, Value> wanted)
             throws IOException {
+        return runIfUnchanged(
+                keys,
+                expected,
+                keys.stream()
+                        .map(key -> {
+                            Value value = wanted.get(key);
+                            return value == null
+                                    ? List.of("DEL", key)
+                                    : List.of("RESTORE", key, "" + value.expiryMs(), value.dump(), "REPLACE", "ABSTTL");
+                        })
+                        .toList());
+    }
+
+    /** Runs commands in one transaction. Returns false, and changes nothing, if one of the keys is not as expected. */
+    public boolean runIfUnchanged(List<String> keys, Map<String, Value> expected, List<List<String>> commands)
+            throws IOException {
         List<Reply> unused = callEach(keys, key -> List.of("WATCH", key));
         Map<String, Value> found = read(keys, expected);
         for (String key : keys) {
@@ -176,12 +192,7 @@ public final class RedisDumps implements AutoCloseable {
             }
         }
         call("MULTI");
-        unused = callEach(keys, key -> {
-            Value value = wanted.get(key);
-            return value == null
-                    ? List.of("DEL", key)
-                    : List.of("RESTORE", key, "" + value.expiryMs(), value.dump(), "REPLACE", "ABSTTL");
-        });
+        unused = callEach(commands, command -> command);
         return !(call("EXEC") instanceof Reply.Nil);
     }
 
@@ -198,7 +209,7 @@ public final class RedisDumps implements AutoCloseable {
         return callEach(List.of(""), none -> List.of(command)).get(0);
     }
 
-    private List<Reply> callEach(List<String> keys, Function<String, List<String>> command) throws IOException {
+    private <T> List<Reply> callEach(List<T> keys, Function<T, List<String>> command) throws IOException {
         List<List<String>> commands = keys.stream().map(command).toList();
         List<Reply> replies;
         try {

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * RESP2 and RESP3. A failed command is replaced by an unknown one, for which the server also refuses the EXEC of an open
@@ -83,7 +84,9 @@ final class RedisProtocol implements Protocol {
         }
         boolean isChange = !READING.matcher(command).matches();
         List<String> arguments = arguments(words);
-        conversation.arguments = arguments;
+        conversation.arguments = arguments.size() == words - 1
+                ? arguments
+                : Stream.concat(arguments.stream(), Stream.of("")).toList();
         return new ServiceRequest(
                 words > 1 ? command + " ?" : command,
                 isChange,

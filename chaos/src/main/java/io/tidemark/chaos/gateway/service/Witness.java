@@ -19,7 +19,7 @@ public interface Witness {
 
     /**
      * @param redis null unless the connection leads to Redis
-     * @param arguments those of a command of Redis, with one character for each byte
+     * @param arguments those of a command of Redis, with one character for each byte. An empty one stands for those that are too long to read
      */
     record Request(
             String service,

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,6 +46,9 @@ public final class SavedStores implements AutoCloseable {
     /** The stores that the reset of a store of the test writes to. */
     private final Set<SavedStore<?>> resetByTest = new HashSet<>();
 
+    private final List<Runnable> atClose = new ArrayList<>();
+
+    private volatile boolean isReplayed;
     private Budget used = new Budget();
     private List<Checkpoint> ownRun = List.of();
     private Terms terms = new Terms(Set.of(), line -> {});
@@ -163,6 +167,7 @@ public final class SavedStores implements AutoCloseable {
         }
         this.ownRun = List.copyOf(ownRun);
         this.terms = terms;
+        isReplayed = true;
         forEach(store -> store.beginReplays(this.ownRun, terms));
     }
 
@@ -223,10 +228,25 @@ public final class SavedStores implements AutoCloseable {
             onApplicationEnded();
             forEach(SavedStore::finish);
         } finally {
+            isReplayed = false;
             if (isInterrupted) {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** Returns true from the beginning of the replays until {@link #finish} has ended. */
+    public boolean isReplayed() {
+        return isReplayed;
+    }
+
+    /** Returns a text that names the rows in which the replays and somebody else have changed one value. {@link #finish} finds them. */
+    public Optional<String> conflict() {
+        return stores.stream().flatMap(store -> store.conflict().stream()).reduce((one, other) -> one + ". " + other);
+    }
+
+    public synchronized void atClose(Runnable action) {
+        atClose.add(action);
     }
 
     /** A failure of one store must not leave the others with the rows of a replay. */
@@ -248,5 +268,8 @@ public final class SavedStores implements AutoCloseable {
     public synchronized void close() {
         stores.forEach(SavedStore::close);
         stores.clear();
+        isReplayed = false;
+        atClose.forEach(Runnable::run);
+        atClose.clear();
     }
 }
