@@ -16,7 +16,11 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.scope.ScopedObject;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ApplicationEventMulticaster;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.support.AbstractApplicationContext;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -38,6 +42,7 @@ record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext contex
     /** It takes no connection from a pool, which the application may need. */
     @Override
     public void addStoresTo(Stores stores) {
+        closeAfterRestore(stores);
         for (String bean : context.getBeanNamesForType(DataSource.class, false, false)) {
             ServiceBeans.forEachLogin(
                     context,
@@ -54,6 +59,22 @@ record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext contex
                 addRedis(ServiceBeans.nameOfRedis(name), bean, stores);
             }
         });
+    }
+
+    /** After a SIGTERM, Spring's shutdown hook would close the pools and embedded servers that the restore of the stores still needs. */
+    private void closeAfterRestore(Stores stores) {
+        ApplicationEventMulticaster events = context.getBean(
+                AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME, ApplicationEventMulticaster.class);
+        ApplicationListener<ContextClosedEvent> listener = new ApplicationListener<>() {
+            @Override
+            public void onApplicationEvent(ContextClosedEvent event) {
+                if (event.getSource().equals(context)) {
+                    stores.awaitRestore();
+                }
+            }
+        };
+        events.addApplicationListener(listener);
+        stores.atEnd(() -> events.removeApplicationListener(listener));
     }
 
     /** Libraries that trace statements put a proxy in place of the pool. */
