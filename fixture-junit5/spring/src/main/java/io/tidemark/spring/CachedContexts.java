@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.BootstrapContext;
 import org.springframework.test.context.BootstrapUtils;
 import org.springframework.test.context.BootstrapWith;
@@ -80,6 +82,16 @@ final class CachedContexts {
         return found;
     }
 
+    /** Closes contexts and removes them from the cache, as {@code @DirtiesContext} does. Returns false if there was none. */
+    static boolean discard(Predicate<ConfigurableApplicationContext> which) {
+        Map<?, ?> found = cache();
+        found.values()
+                .removeIf(cached -> !(cached instanceof ConfigurableApplicationContext context && which.test(context)));
+        found.keySet().forEach(key -> new DefaultCacheAwareContextLoaderDelegate()
+                .closeContext((MergedContextConfiguration) key, HierarchyMode.CURRENT_LEVEL));
+        return !found.isEmpty();
+    }
+
     private static Set<String> brokersOf(ConfigurableApplicationContext context) {
         Set<String> brokers = new HashSet<>();
         for (Object bean : ByName.singletonsOf(context).values()) {
@@ -98,6 +110,6 @@ final class CachedContexts {
                 return new LinkedHashMap<>(contexts);
             }
         }
-        return Map.of();
+        return new LinkedHashMap<>();
     }
 }

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
@@ -31,7 +32,10 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
-/** A context that neither consumes nor runs scheduled work until this is closed. The test can still call its beans. */
+/**
+ * A context that neither consumes nor runs scheduled work until this is closed. The test can still call its beans. If one of them does
+ * not start again, {@link BrokenContextListener} replaces the context after the test.
+ */
 final class PausedContext implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PausedContext.class);
     private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -48,6 +52,12 @@ final class PausedContext implements AutoCloseable {
 
     private final ConfigurableApplicationContext context;
     private final Deque<Runnable> resumptions = new ArrayDeque<>();
+    private final List<Lifecycle> stoppedWorkers = new ArrayList<>();
+
+    private boolean isBroken;
+
+    /** The bean of a context that may not have resumed. A worker that starts in a thread of its own may only be late. */
+    private record Unresumed(boolean hasFailed, List<Lifecycle> notRunning) {}
 
     PausedContext(ConfigurableApplicationContext context) {
         this.context = context;
@@ -101,6 +111,7 @@ final class PausedContext implements AutoCloseable {
             return;
         }
         resumptions.push(startOf(worker));
+        stoppedWorkers.add(worker);
         if (ByName.typesOf(worker).contains("AbstractMessageListenerContainer")) {
             mute(worker);
         }
@@ -108,6 +119,7 @@ final class PausedContext implements AutoCloseable {
             CompletableFuture<Boolean> stopped = new CompletableFuture<>();
             smart.stop(() -> stopped.complete(true));
             if (!isDoneInTime(stopped)) {
+                isBroken = true;
                 throw new IllegalStateException(
                         "The bean [" + name + "] of the test's context has not stopped within " + PATIENCE.toSeconds()
                                 + " s, so it would work beside the instances. Let its work end before the verdict");
@@ -152,9 +164,11 @@ final class PausedContext implements AutoCloseable {
         ScheduledTaskRegistrar registrar =
                 (ScheduledTaskRegistrar) Objects.requireNonNull(ByName.field(scheduled, "registrar"));
         TaskScheduler scheduler = registrar.getScheduler();
+        // Spring 7 pauses the schedulers of a cached context that no test uses, so a run that is due there never ends.
+        Duration patience = context.isRunning() ? PATIENCE : Duration.ZERO;
         if (scheduler != null) {
             for (ScheduledTask task : scheduled.getScheduledTasks()) {
-                PausedTask.of(task, scheduler, PATIENCE).ifPresent(paused -> resumptions.push(paused::resume));
+                PausedTask.of(task, scheduler, patience).ifPresent(paused -> resumptions.push(paused::resume));
             }
         }
     }
@@ -165,10 +179,32 @@ final class PausedContext implements AutoCloseable {
             try {
                 resumptions.pop().run();
             } catch (RuntimeException e) {
-                LOG.warn(
-                        "A bean of the test's context does not start again after the verdict. If later tests need it, add @DirtiesContext to the method of the verdict",
-                        e);
+                LOG.info("A bean of {} does not start again, so later tests get a new context", context.getId(), e);
+                isBroken = true;
             }
         }
+        if (context.isActive()) {
+            stoppedWorkers.removeIf(Lifecycle::isRunning);
+            if (isBroken || !stoppedWorkers.isEmpty()) {
+                context.getBeanFactory()
+                        .registerSingleton(
+                                Unresumed.class.getName() + "#"
+                                        + context.getBeanFactory().getSingletonCount(),
+                                new Unresumed(isBroken, List.copyOf(stoppedWorkers)));
+            }
+        }
+    }
+
+    /** Returns true if a bean of the context has not started again after a pause. */
+    static boolean hasNotResumed(ConfigurableApplicationContext context) {
+        if (!context.isActive()) {
+            return false;
+        }
+        ConfigurableListableBeanFactory beans = context.getBeanFactory();
+        return Stream.of(beans.getSingletonNames())
+                .filter(name -> name.startsWith(Unresumed.class.getName()))
+                .map(name -> beans.getBean(name, Unresumed.class))
+                .anyMatch(
+                        bean -> bean.hasFailed() || !bean.notRunning().stream().allMatch(Lifecycle::isRunning));
     }
 }

@@ -39,11 +39,13 @@ record PausedTask(ScheduledTask scheduled, TaskScheduler scheduler, Duration rem
         if (future.isDone()) {
             return Optional.empty();
         }
-        future.cancel(false);
-        Duration delay = Duration.ofNanos(future.getDelay(TimeUnit.NANOSECONDS));
-        if (delay.isNegative() && !(task instanceof IntervalTask || task instanceof TriggerTask)) {
+        // The only run of such a task has begun, or waits in a scheduler that is paused.
+        if (future.getDelay(TimeUnit.NANOSECONDS) < 0
+                && !(task instanceof IntervalTask || task instanceof TriggerTask)) {
             return Optional.empty();
         }
+        future.cancel(false);
+        Duration delay = Duration.ofNanos(future.getDelay(TimeUnit.NANOSECONDS));
         return Optional.of(new PausedTask(scheduled, scheduler, delay.isNegative() ? period : delay));
     }
 

@@ -99,6 +99,20 @@ class PausedTaskTest {
         }
     }
 
+    @Test
+    @Timeout(30)
+    void runThatIsDueInAStoppedContextIsNotAwaited() {
+        start(ThreadPoolTaskScheduler::new, tasks -> tasks.addCronTask(runs::incrementAndGet, "* * * * * *"));
+        context.stop();
+        await("a run that is overdue").until(() -> delaysSeconds().get(0) < 0);
+
+        pause(() -> assertThat(delaysSeconds()).isEmpty());
+
+        int earlier = runs.get();
+        context.start();
+        await("a further run").until(() -> runs.get() > earlier);
+    }
+
     @ParameterizedTest
     @MethodSource("schedulers")
     void tasksGoOnAfterThePause(Supplier<TaskScheduler> scheduler) {
