@@ -1,22 +1,18 @@
 package io.tidemark.chaos.replay.comparison;
 
+import io.tidemark.chaos.engine.http.TraceHeaders;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The headers that describe one attempt for those who run the application, and say nothing about what was written. */
 final class DiagnosticHeaders {
-    /** Those of W3C Trace Context, Zipkin, Jaeger and some vendors. Baggage is data of the application. */
-    private static final String TRACE =
-            "(?:elasticapm|elastic-apm-)?traceparent|tracestate|b3|x-b3-\\w+|uber-trace-id|sentry-trace"
-                    + "|x-amzn-trace-id|x-cloud-trace-context|x-datadog-[\\w-]+";
-
     /** Those of Spring Kafka, Spring Cloud Stream, Connect and Streams. The class of the exception is compared. */
     private static final String EXCEPTION =
             "(?:(?:kafka_(?:dlt-)?(?:key-)?|x-)exception-|__(?:connect|streams)\\.errors\\.(?:exception\\.)?)(?:message|stacktrace)";
 
     private static final Pattern PATH =
-            Pattern.compile("(?is)header\\.(?:(" + TRACE + ")|" + EXCEPTION + ")(?:[.\\[].*)?");
+            Pattern.compile("(?is)header\\.(?:(" + TraceHeaders.NAMES + ")|" + EXCEPTION + ")(?:[.\\[].*)?");
 
     private DiagnosticHeaders() {}
 
