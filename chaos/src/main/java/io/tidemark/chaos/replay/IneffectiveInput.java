@@ -36,11 +36,6 @@ final class IneffectiveInput {
     }
 
     /** Takes them out of the results, unless they have something to tell. */
-    void removeFrom(List<BurstResult> results, boolean unused) {
-        removeFrom(results);
-    }
-
-    /** Takes them out of the results, unless they have something to tell. */
     void removeFrom(List<BurstResult> results) {
         String records = "its records in " + String.join(" and ", topics);
         if (results.size() > all.size()) {
