@@ -46,7 +46,7 @@ public final class BrokenContextListener implements TestExecutionListener, Order
 
     private static void discardBroken(TestContext test) {
         if (CachedContexts.discard(PausedContext::hasNotResumed) && !test.hasApplicationContext()) {
-            test.setAttribute(DependencyInjectionTestExecutionListener.REINJECT_DEPENDENCIES_ATTRIBUTE, Boolean.TRUE);
+            test.setAttribute(DependencyInjectionTestExecutionListener.REINJECT_DEPENDENCIES_ATTRIBUTE, true);
         }
     }
 }
