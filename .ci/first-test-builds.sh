@@ -87,12 +87,12 @@ gradle_guide() {
 
 gradle_failure() {
   add_test FailingTest 'cluster.broker(1).kill(); assertEquals(7, offset, "the offset");'
-  gradle_test FAILED --tests '*FailingTest' -Dtidemark.maners=worst
+  gradle_test FAILED --tests '*FailingTest' -Dtidemark.evidence.dir=none
   shows 1 'the offset ==> expected: <7> but was: <1>'
   shows 1 '^Tidemark: the cluster when FailingTest.writes failed:'
   shows 1 '^What stands out:'
   names_page 'More in '
-  shows 1 'Tidemark ignores \[tidemark.maners\]'
+  shows 1 'Tidemark ignores \[tidemark.evidence.dir\]'
 }
 
 gradle_forks() {

@@ -6,9 +6,9 @@ import io.tidemark.clients.Clients;
 import io.tidemark.clients.TargetCluster;
 import io.tidemark.errors.Closing;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.errors.Mistake;
 import io.tidemark.lifecycle.RunningCluster;
 import io.tidemark.requests.RequestRule;
-import io.tidemark.requests.StallHints;
 import io.tidemark.security.Security;
 import io.tidemark.settings.ClusterSettings;
 import io.tidemark.settings.ClusterSpec;
@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * A running Kafka cluster for tests. It is ready for use when {@link Builder#start()} returns. {@link #close()} stops
@@ -50,6 +51,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
 
     private Cluster(RunningCluster running) {
         this.running = running;
+        running.control().journal().onPluginError(error -> TestMistakes.of(this).report(error));
     }
 
     /**
@@ -307,13 +309,12 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * @throws UnsupportedOperationException if the backend cannot do that
      */
     public RequestRule requests() {
-        running.requireOpen();
-        return new RequestRule(running.control().requestFaults(), this::node, faultLog(), seed())
-                .whenDeclared(fault -> stallHints().onDeclared(fault));
+        return ruleFor(TestMistakes.of(this)::reporter).whenDeclared(FaultTargets.of(this)::onDeclared);
     }
 
-    StallHints stallHints() {
-        return new StallHints(this::partitionsNow, faultLog()::warn);
+    RequestRule ruleFor(Supplier<Consumer<Mistake>> reporters) {
+        running.requireOpen();
+        return new RequestRule(running.control().requestFaults(), this::node, faultLog(), reporters, seed());
     }
 
     /**

@@ -124,16 +124,18 @@ public final class ClusterLinks {
 
     /**
      * Stops the follower replicas of a broker from fetching from their leaders. Partitions that the broker leads are
-     * still replicated, and its other links, including those to the controllers, stay open.
+     * still replicated, and its other links, including those to the controllers, stay open. The test fails if the broker
+     * never follows a partition, unless the fault is {@linkplain LinkFault#maybe() optional}.
      */
     public LinkFault stallReplication(int brokerId) {
         SortedSet<Integer> follower =
                 new TreeSet<>(List.of(cluster.broker(brokerId).id()));
-        cluster.stallHints().onStall(brokerId);
-        return hold(
+        LinkFault fault = hold(
                 "stallReplication(" + brokerId + ")",
                 "stalls the replication to broker " + brokerId,
                 LinkScope.between(follower, List.of()).on(LinkPurpose.REPLICA_FETCHER));
+        FaultTargets.of(cluster).onStall(fault, brokerId);
+        return fault;
     }
 
     /**

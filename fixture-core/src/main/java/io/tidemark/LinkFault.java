@@ -28,6 +28,7 @@ public final class LinkFault implements AutoCloseable {
     private final Failover failover;
     private final LongConsumer onHeal;
     private final AtomicBoolean healed = new AtomicBoolean();
+    private volatile boolean mayMiss;
 
     /** @param onHeal called once, at the first heal, with the number of times the fault was triggered */
     LinkFault(String name, List<LinkHolds.Hold> holds, HaltCheck halts, Failover failover, LongConsumer onHeal) {
@@ -75,6 +76,17 @@ public final class LinkFault implements AutoCloseable {
     /** Returns true if the fault is no longer in effect, also if it was healed together with all others. */
     public boolean isHealed() {
         return holds.stream().noneMatch(LinkHolds.Hold::isActive);
+    }
+
+    /** Marks the fault as optional. Otherwise the test fails if it could not happen, such as a stall of a broker that follows nothing. */
+    public LinkFault maybe() {
+        mayMiss = true;
+        return this;
+    }
+
+    /** Returns true if the fault is optional, see {@link #maybe()}. */
+    public boolean isMaybe() {
+        return mayMiss;
     }
 
     /** Heals the fault like {@link #heal()}. */

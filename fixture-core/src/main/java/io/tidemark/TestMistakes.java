@@ -63,15 +63,13 @@ public final class TestMistakes {
 
     /**
      * Returns what notes the mistakes of a callback that the calling test registers, and that runs on another thread. Only the first
-     * one is kept. Once that test has ended, they belong to the test that runs then.
+     * one is kept. If no test runs now, they belong to the test that runs then.
      */
     public Consumer<Mistake> reporter() {
         List<Test> registering = RunningTests.of(cluster).candidates();
         Set<Suspicion> own = new LinkedHashSet<>();
         return mistake -> {
-            List<Test> tests = registering.stream().allMatch(Test::hasEnded)
-                    ? RunningTests.of(cluster).candidates()
-                    : registering;
+            List<Test> tests = registering.isEmpty() ? RunningTests.of(cluster).candidates() : registering;
             synchronized (this) {
                 own.retainAll(open);
                 if (own.isEmpty()) {

@@ -5,6 +5,8 @@ import io.tidemark.ClusterLinks;
 import io.tidemark.ClusterNode;
 import io.tidemark.ClusterService;
 import io.tidemark.FaultSet;
+import io.tidemark.FaultTarget;
+import io.tidemark.FaultTargets;
 import io.tidemark.LinkFault;
 import io.tidemark.NodeDisk;
 import io.tidemark.SecurityChange;
@@ -13,13 +15,18 @@ import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.lifecycle.AddressFaults.AddressFault;
 import io.tidemark.node.FaultClaims;
 import io.tidemark.requests.RequestFault;
+import io.tidemark.requests.RequestScopes;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,8 +38,8 @@ final class ActiveFaults {
     private final long startNanos = SystemTime.nanos();
     private final Set<Integer> refusing = ConcurrentHashMap.newKeySet();
     private final Set<Integer> evicted = ConcurrentHashMap.newKeySet();
-    private final List<LinkFault> linkFaults = new ArrayList<>();
-    private final List<RequestFault> requestFaults = new ArrayList<>();
+    private final Map<LinkFault, DeclaredFault> linkFaults = new LinkedHashMap<>();
+    private final Map<RequestFault, DeclaredFault> requestFaults = new LinkedHashMap<>();
     private final DeclaredFaults declared = new DeclaredFaults();
     private final List<Fault> timeline = new ArrayList<>();
     private final SplittableRandom random;
@@ -58,7 +65,7 @@ final class ActiveFaults {
     }
 
     synchronized List<LinkFault> linkFaults() {
-        return List.copyOf(linkFaults);
+        return List.copyOf(linkFaults.keySet());
     }
 
     synchronized long nextSeed() {
@@ -138,20 +145,52 @@ final class ActiveFaults {
     }
 
     /** Injects a disk fault that has an effect only when the node uses its disk. */
-    void waitingDiskFault(String kind, int nodeId, BooleanSupplier isState, Runnable doIt) {
+    DeclaredFault waitingDiskFault(String kind, int nodeId, BooleanSupplier isState, Runnable doIt) {
         NodeDisk disk = cluster.node(nodeId).disk();
         long before = disk.triggerCount();
         diskFault(kind, nodeId, doIt);
-        declared.add(DeclaredFault.of(kind + " of node " + nodeId, () -> disk.triggerCount() - before)
-                .stateIf(isState));
+        DeclaredFault fault = DeclaredFault.of(kind + " of node " + nodeId, () -> disk.triggerCount() - before)
+                .stateIf(isState);
+        declared.add(fault);
+        return fault;
     }
 
-    synchronized void linkFault(String kind, String target, Function<ClusterLinks, LinkFault> doIt) {
+    /** Injects a fault into the files of one partition. If that does not exist yet, the fault has to be triggered. */
+    void replicaFault(String kind, int nodeId, String topic, int partition, Runnable doIt) {
+        boolean exists = exists(topic, partition);
+        DeclaredFault fault = waitingDiskFault(kind, nodeId, () -> exists, doIt);
+        AtomicBoolean isHealed = new AtomicBoolean();
+        fault.aimedAt(targets().ofReplica(nodeId, topic, partition, fault::triggerCount, isHealed::get));
+        toHeal.addFault(() -> {
+            fault.settle();
+            return !isHealed.getAndSet(true);
+        });
+    }
+
+    /** Declares an action that has had its effect at once, on this many things. It was in vain if there were none. */
+    void acted(String name, long count, String lack) {
+        declared.add(DeclaredFault.of(name, () -> Math.min(1, count))
+                .state(true)
+                .aimedAt(targets().of(lack, () -> count > 0)));
+    }
+
+    /** @param targetOf returns what the fault needs in order to happen, if that can be missing */
+    synchronized void linkFault(
+            String kind,
+            String target,
+            Function<ClusterLinks, LinkFault> doIt,
+            Function<LinkFault, Optional<FaultTarget>> targetOf) {
         LinkFault fault = doIt.apply(cluster.links());
-        declared.add(DeclaredFault.of(fault).state(true));
-        linkFaults.add(fault);
+        DeclaredFault state = DeclaredFault.of(fault).state(true);
+        targetOf.apply(fault).ifPresent(state::aimedAt);
+        declared.add(state);
+        linkFaults.put(fault, state);
         toHeal.addFault(this::healLinks);
         remember(kind, target);
+    }
+
+    FaultTargets targets() {
+        return FaultTargets.of(cluster);
     }
 
     void declared(AddressFault fault) {
@@ -179,15 +218,22 @@ final class ActiveFaults {
     }
 
     void declared(RequestFault fault) {
+        boolean isState = fault.isState(this::exists);
+        DeclaredFault own = DeclaredFault.of(fault).state(isState);
+        Set<Integer> ends = RequestScopes.endsOf(fault);
+        targets().takeOver(fault).ifPresent(own::aimedAt);
+        if (isState && !ends.isEmpty()) {
+            own.aimedAt(targets().ofLinks(ends, fault::triggerCount, fault::isHealed));
+        }
         synchronized (this) {
-            requestFaults.add(fault);
+            requestFaults.put(fault, own);
         }
         toHeal.addFault(this::healRequests);
-        declared.add(DeclaredFault.of(fault).state(fault.isState(this::exists)));
+        declared.add(own);
         remember("requests", fault.toString());
     }
 
-    boolean exists(String topic, int partition) {
+    private boolean exists(String topic, int partition) {
         return cluster.partitionsNow().stream()
                 .anyMatch(state -> state.topic().equals(topic) && state.partition() == partition);
     }
@@ -213,7 +259,8 @@ final class ActiveFaults {
         if (linkFaults.isEmpty()) {
             return false;
         }
-        linkFaults.forEach(LinkFault::heal);
+        linkFaults.values().forEach(DeclaredFault::settle);
+        linkFaults.keySet().forEach(LinkFault::heal);
         linkFaults.clear();
         remember("healLinks", "");
         return true;
@@ -222,8 +269,9 @@ final class ActiveFaults {
     /** Ends the request faults. Returns false if there were none. */
     synchronized boolean healRequests() {
         boolean hadFaults = !requestFaults.isEmpty();
-        if (!requestFaults.stream().allMatch(RequestFault::isHealed)) {
-            requestFaults.forEach(RequestFault::heal);
+        requestFaults.values().forEach(DeclaredFault::settle);
+        if (!requestFaults.keySet().stream().allMatch(RequestFault::isHealed)) {
+            requestFaults.keySet().forEach(RequestFault::heal);
             remember("healRequests", "");
         }
         requestFaults.clear();

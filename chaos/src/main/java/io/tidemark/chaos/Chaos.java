@@ -25,6 +25,7 @@ import io.tidemark.waiting.Uninterrupted;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -144,12 +145,20 @@ public final class Chaos implements AutoCloseable {
 
     /** Cuts the link between two nodes, in both directions. */
     public Chaos cut(int nodeId, int otherId) {
-        return linkFault("cut", nodeId + " <-> " + otherId, links -> links.cut(Set.of(nodeId), Set.of(otherId)));
+        return linkFault(
+                "cut",
+                nodeId + " <-> " + otherId,
+                List.of(nodeId, otherId),
+                links -> links.cut(Set.of(nodeId), Set.of(otherId)));
     }
 
     /** Cuts the link between two nodes in one direction: nothing that the first sends reaches the second. */
     public Chaos cutOneWay(int fromId, int toId) {
-        return linkFault("cutOneWay", fromId + " -> " + toId, links -> links.cutOneWay(Set.of(fromId), Set.of(toId)));
+        return linkFault(
+                "cutOneWay",
+                fromId + " -> " + toId,
+                List.of(fromId, toId),
+                links -> links.cutOneWay(Set.of(fromId), Set.of(toId)));
     }
 
     /** Cuts a node off from all other nodes, controllers included. Clients still reach it. */
@@ -174,7 +183,7 @@ public final class Chaos implements AutoCloseable {
     /** Partitions the network like {@link #split(Set, Set, Set[])}, with a list of two or more groups. */
     public Chaos split(List<Set<Integer>> groups) {
         String target = groups.stream().map(Set::toString).collect(Collectors.joining(" <-> "));
-        return linkFault("split", target, links -> links.split(groups));
+        return linkFault("split", target, groups.stream().flatMap(Set::stream).toList(), links -> links.split(groups));
     }
 
     /**
@@ -395,16 +404,23 @@ public final class Chaos implements AutoCloseable {
      * too.
      */
     public Chaos holdMarkers(int coordinatorId) {
-        return linkFault("holdMarkers", String.valueOf(coordinatorId), links -> cluster.transactions()
-                .holdMarkers(coordinatorId));
+        return holdMarkers(String.valueOf(coordinatorId), coordinatorId, List.of());
     }
 
     /**
      * Holds back transaction markers like {@link #holdMarkers(int)}, only for partitions that the given brokers lead.
      */
     public Chaos holdMarkers(int coordinatorId, Set<Integer> leaderIds) {
-        return linkFault("holdMarkers", coordinatorId + " -> " + leaderIds, links -> cluster.transactions()
-                .holdMarkers(coordinatorId, List.copyOf(leaderIds)));
+        return holdMarkers(coordinatorId + " -> " + leaderIds, coordinatorId, List.copyOf(leaderIds));
+    }
+
+    private Chaos holdMarkers(String target, int coordinatorId, List<Integer> leaderIds) {
+        activeFaults.linkFault(
+                "holdMarkers",
+                target,
+                links -> cluster.transactions().holdMarkers(coordinatorId, leaderIds),
+                fault -> Optional.of(activeFaults.targets().ofMarkers(fault, coordinatorId)));
+        return this;
     }
 
     /**
@@ -420,13 +436,23 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Marks the fault that was declared last as optional: it does not fail the test if it is never triggered.
+     * Marks the fault that was declared last as optional: it does not fail the test if it could not happen or is never triggered.
      *
      * <p>Faults of requests, of addresses and of services must be triggered. A fault that only sets a condition need not be: a cut
-     * between nodes, stalled replication, held markers, a slow node or link, a vanished host, or a faulty disk. There are two
-     * exceptions, which catch mistakes in a test. Such a fault must be triggered if it names a partition that does not
-     * exist yet, because the topic may be mistyped. And {@link ChaosDisk#slowColdReads} must be triggered if nothing
-     * was evicted on its node.
+     * between nodes, stalled replication, held markers, a slow node or link, a vanished host, or a faulty disk. But it must have had
+     * something to act on before its heal. These fail the test:
+     *
+     * <ul>
+     *   <li>a stall of a broker that follows none of the selected partitions, or at an offset that the log never reaches;
+     *   <li>a cut or a slow link between brokers that have no partition in common;
+     *   <li>held markers of a broker that coordinates no transactional id;
+     *   <li>a fault of a partition's files on a node that has no replica of it;
+     *   <li>a fault that names a partition which does not exist yet, and is never triggered;
+     *   <li>{@link ChaosDisk#slowColdReads} if nothing was evicted on its node;
+     *   <li>a shuffle that moves no leader, and an expiry of locks when there are none.
+     * </ul>
+     *
+     * <p>Faults of one kind that are in force together count as one, so a test may stall all replicas, including the leader.
      *
      * @throws IllegalStateException if no fault was declared
      */
@@ -625,8 +651,7 @@ public final class Chaos implements AutoCloseable {
      * {@linkplain #heal() Heals} all faults and aborts the transactions that this object has left open, unless the
      * cluster is already closed. Its {@code BackgroundFaults} are closed first.
      *
-     * @throws AssertionError if a declared fault was never triggered and is not marked with {@link #maybe()}; a
-     *     state of links, disks or replication need not be triggered
+     * @throws AssertionError if a declared fault could not happen or was never triggered, and is not marked with {@link #maybe()}
      */
     @Override
     public void close() {
@@ -647,7 +672,18 @@ public final class Chaos implements AutoCloseable {
     }
 
     private Chaos linkFault(String kind, String target, Function<ClusterLinks, LinkFault> doIt) {
-        activeFaults.linkFault(kind, target, doIt);
+        activeFaults.linkFault(kind, target, doIt, activeFaults.targets()::takeOver);
+        return this;
+    }
+
+    /** Injects a fault into the links between the given nodes. */
+    private Chaos linkFault(String kind, String target, List<Integer> nodeIds, Function<ClusterLinks, LinkFault> doIt) {
+        activeFaults.linkFault(
+                kind,
+                target,
+                doIt,
+                fault -> Optional.of(
+                        activeFaults.targets().ofLinks(Set.copyOf(nodeIds), fault::triggerCount, fault::isHealed)));
         return this;
     }
 

@@ -44,10 +44,14 @@ public final class ChaosDisk {
 
     /** Makes every operation that changes a file of one partition fail. */
     public ChaosDisk failWrites(String topic, int partition) {
-        return waiting(
-                "fail writes to " + topic + "-" + partition + " on the disk",
-                chaos.activeFaults().exists(topic, partition),
-                () -> disk.failWrites(topic, partition));
+        chaos.activeFaults()
+                .replicaFault(
+                        "fail writes to " + topic + "-" + partition + " on the disk",
+                        nodeId,
+                        topic,
+                        partition,
+                        () -> disk.failWrites(topic, partition));
+        return this;
     }
 
     /** Makes the writes to one log directory fail. See {@link NodeDisk#failLogDirectory}. */
@@ -63,10 +67,14 @@ public final class ChaosDisk {
 
     /** Makes every read of a file of one partition fail. */
     public ChaosDisk failReads(String topic, int partition) {
-        return waiting(
-                "fail reads of " + topic + "-" + partition + " on the disk",
-                chaos.activeFaults().exists(topic, partition),
-                () -> disk.failReads(topic, partition));
+        chaos.activeFaults()
+                .replicaFault(
+                        "fail reads of " + topic + "-" + partition + " on the disk",
+                        nodeId,
+                        topic,
+                        partition,
+                        () -> disk.failReads(topic, partition));
+        return this;
     }
 
     /** Makes the disk full: no file can grow. */
@@ -155,12 +163,7 @@ public final class ChaosDisk {
     }
 
     private ChaosDisk waiting(String kind, Runnable doIt) {
-        return waiting(kind, true, doIt);
-    }
-
-    /** @param isState false if the fault names a partition that does not exist, so that it has to be triggered */
-    private ChaosDisk waiting(String kind, boolean isState, Runnable doIt) {
-        chaos.activeFaults().waitingDiskFault(kind, nodeId, () -> isState, doIt);
+        chaos.activeFaults().waitingDiskFault(kind, nodeId, () -> true, doIt);
         return this;
     }
 

@@ -74,6 +74,7 @@ public final class ChaosGroup {
     /**
      * Ends the locks of all records that members of a share group have acquired, as if the members had held them for too
      * long. The records are delivered again, to any member. The acknowledgements of the former holders are refused.
+     * The test fails if no record is locked, unless {@link Chaos#maybe()} follows.
      *
      * <pre>{@code
      * ConsumerRecords<String, String> jobs = slow.poll(timeout);
@@ -81,7 +82,11 @@ public final class ChaosGroup {
      * }</pre>
      */
     public ChaosGroup expireLocks() {
-        return action("expireLocks", "", () -> cluster.groups().expireLocks(groupId));
+        return action("expireLocks", "", () -> chaos.activeFaults()
+                .acted(
+                        "expireLocks of group " + groupId,
+                        cluster.groups().expireLocks(groupId),
+                        "no member held a record. Let one poll first"));
     }
 
     /**

@@ -37,12 +37,16 @@ public final class ChaosLeadership {
         return action("electUnclean", topic + "-" + partition, () -> leadership.electUnclean(topic, partition));
     }
 
-    /** Moves the leadership of every partition to another replica in the ISR, chosen by the cluster's seed. */
+    /**
+     * Moves the leadership of every partition to another replica in the ISR, chosen by the cluster's seed. The test fails
+     * if no partition has one, unless {@link Chaos#maybe()} follows.
+     */
     public ChaosLeadership shuffle() {
-        return action(
-                "shuffleLeaders",
-                "",
-                () -> leadership.shuffle(chaos.activeFaults().nextSeed()));
+        return action("shuffleLeaders", "", () -> chaos.activeFaults()
+                .acted(
+                        "shuffleLeaders",
+                        leadership.shuffle(chaos.activeFaults().nextSeed()),
+                        "no partition had a second replica in its ISR"));
     }
 
     /** Moves the leadership of a partition to the next replica in the ISR, this many times in a row. */

@@ -1,6 +1,7 @@
 package io.tidemark.chaos;
 
 import io.tidemark.ClusterService;
+import io.tidemark.FaultTarget;
 import io.tidemark.LinkFault;
 import io.tidemark.ServiceFault;
 import io.tidemark.broker.types.ApiStatus;
@@ -8,10 +9,12 @@ import io.tidemark.requests.AffectedRequest;
 import io.tidemark.requests.RequestFault;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A fault that acts on requests, frames or disk operations, with the number of those that it has affected. Thread-safe.
@@ -28,6 +31,7 @@ public final class DeclaredFault {
     private final BooleanSupplier maybe;
     private volatile boolean mayMiss;
     private volatile BooleanSupplier isState = () -> false;
+    private volatile @Nullable FaultTarget target;
 
     private DeclaredFault(String name, LongSupplier triggerCount, Supplier<String> whom, BooleanSupplier maybe) {
         this.name = name;
@@ -45,7 +49,7 @@ public final class DeclaredFault {
     }
 
     static DeclaredFault of(LinkFault fault) {
-        return new DeclaredFault(fault.toString(), fault::triggerCount, () -> "", () -> false);
+        return new DeclaredFault(fault.toString(), fault::triggerCount, () -> "", fault::isMaybe);
     }
 
     static DeclaredFault of(String name, LongSupplier triggerCount) {
@@ -86,8 +90,27 @@ public final class DeclaredFault {
         return this;
     }
 
-    /** Returns true if the fault had to be triggered, and was not. */
+    /** Sets what the fault needs in order to happen. */
+    DeclaredFault aimedAt(FaultTarget newTarget) {
+        target = newTarget;
+        return this;
+    }
+
+    /** Called before the fault is healed. */
+    void settle() {
+        Optional.ofNullable(target).ifPresent(FaultTarget::settle);
+    }
+
+    private Optional<String> lack() {
+        return Optional.ofNullable(target).flatMap(FaultTarget::lack);
+    }
+
+    /** Returns true if the fault is not optional, and could not happen, or had to be triggered and was not. */
     boolean cannotComplete() {
+        return !isMaybe() && (lack().isPresent() || awaitsTrigger());
+    }
+
+    boolean awaitsTrigger() {
         return !isState.getAsBoolean() && !isMaybe() && triggerCount() == 0;
     }
 
@@ -98,6 +121,10 @@ public final class DeclaredFault {
     /** Returns the name and the count, followed by one line for each different request that was affected, if known. */
     @Override
     public String toString() {
+        Optional<String> lack = lack();
+        if (lack.isPresent()) {
+            return name + " could not happen" + (isMaybe() ? ", which is allowed: " : ": ") + lack.get();
+        }
         long times = triggerCount();
         if (times == 0 && isState.getAsBoolean()) {
             return name + " was in force, and nothing met it";

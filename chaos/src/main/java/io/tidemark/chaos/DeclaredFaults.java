@@ -33,7 +33,7 @@ final class DeclaredFaults {
         try {
             Wait.upTo(LAST_MOMENT_MS, "the faults to be triggered")
                     .every(Duration.ofMillis(5))
-                    .untilInterruptibly(() -> all().stream().noneMatch(DeclaredFault::cannotComplete));
+                    .untilInterruptibly(() -> all().stream().noneMatch(DeclaredFault::awaitsTrigger));
         } catch (InterruptedException e) {
             // The faults must still be healed.
             Thread.currentThread().interrupt();
@@ -41,7 +41,7 @@ final class DeclaredFaults {
     }
 
     /**
-     * Throws an AssertionError if a fault was never triggered and is not optional. Forgets all faults, so that a second
+     * Throws an AssertionError if a fault could not happen or was never triggered, and is not optional. Forgets all faults, so that a second
      * call does not report them again.
      */
     void requireTriggered() {

@@ -80,12 +80,12 @@ class FaultLimitsIT extends ThreeBrokers {
     void aStateNeedsNoTriggerUnlessItsPartitionDoesNotExist() {
         String topic = topic();
         Chaos chaos = Chaos.on(cluster);
-        chaos.holdMarkers(1).holdHighWatermark(topic, 0);
+        chaos.holdHighWatermark(topic, 0);
         chaos.disk(2).failWrites(topic, 0);
         chaos.replicationOf(2).topic("mistyped").stall();
 
         assertThatThrownBy(chaos.activeFaults().declared()::requireTriggered)
-                .hasMessageContainingAll("A fault was never", "mistyped never triggered", "was in force");
+                .hasMessageContainingAll("A fault was never", "mistyped could not happen", "was in force");
         chaos.close();
     }
 

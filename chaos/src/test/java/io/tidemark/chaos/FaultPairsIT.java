@@ -28,7 +28,7 @@ class FaultPairsIT extends AnyFault {
                 "cutOneWay 1 2",
                 "stallReplication 2",
                 "stallPartition 2 orders 0",
-                "holdMarkers 2",
+                "maybe holdMarkers 2",
                 "slowDisk 2 1ms",
                 "failWrites 2",
                 "fillDisk 2",

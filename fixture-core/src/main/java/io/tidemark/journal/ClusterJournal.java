@@ -15,6 +15,7 @@ import io.tidemark.broker.protocol.message.OffsetCommitRequest;
 import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.errors.Mistake;
 import io.tidemark.logged.ErrorBook;
 import io.tidemark.logged.LogTap;
 import io.tidemark.state.ReplicaHistory;
@@ -56,6 +57,9 @@ public final class ClusterJournal {
     /** They take 4 MiB. */
     private static final int MOST_HIGH_WATERMARKS = 262_144;
 
+    /** The class that logs the errors of plugins, and nothing else. */
+    private static final String OF_PLUGINS = "PluginCalls";
+
     private final LongSupplier clockMs;
     private final List<Runnable> deliveryListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<String>> writeListeners = new CopyOnWriteArrayList<>();
@@ -76,6 +80,7 @@ public final class ClusterJournal {
     private final Map<String, SortedMap<String, Double>> metrics = new TreeMap<>();
 
     private final ConnectionBook connectionBook = new ConnectionBook();
+    private volatile Consumer<Mistake> pluginErrors = error -> {};
 
     private record Replica(String topic, int partition, int brokerId) implements Comparable<Replica> {
         @Override
@@ -90,6 +95,11 @@ public final class ClusterJournal {
     public ClusterJournal(LongSupplier clockMs) {
         this.clockMs = clockMs;
         this.account = new AccountKeeper(clockMs);
+    }
+
+    /** Sets what gets each {@link Error} that a plugin throws in a node. */
+    public void onPluginError(Consumer<Mistake> listener) {
+        pluginErrors = listener;
     }
 
     public AccountKeeper account() {
@@ -164,6 +174,9 @@ public final class ClusterJournal {
             }
         } else if (event instanceof LineLogged line) {
             add(lines, Kind.LOG, nodeId, shortened(line.level() + " " + line.source() + ": " + line.message()));
+            if (line.source().equals(OF_PLUGINS)) {
+                pluginErrors.accept(new Mistake("plugin", line.message()));
+            }
         } else if (event instanceof ClientRefused refused) {
             add(refusals, Kind.REFUSAL, nodeId, shortened(refused.message()));
         } else if (event instanceof MetricsPushed pushed) {

@@ -65,7 +65,7 @@ final class SessionRenewal {
     }
 
     private RequestRule heartbeats() {
-        return new RequestRule(control.requestFaults(), id -> {}, faultLog, 0)
+        return new RequestRule(control.requestFaults(), id -> {}, faultLog, () -> mistake -> {}, 0)
                 .fromAnyone()
                 .on(ApiKey.BROKER_HEARTBEAT);
     }

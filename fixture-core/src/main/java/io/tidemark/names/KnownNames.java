@@ -1,8 +1,10 @@
 package io.tidemark.names;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,40 @@ public record KnownNames(String kind, List<String> names) {
             }
         }
         return nearest;
+    }
+
+    /**
+     * Returns a name that is one typo away from a given one: a character is added, missing, wrong, or swapped with the next. The case
+     * and the separators '.', '-' and '_' do not count.
+     */
+    public static Optional<String> oneTypoFrom(Collection<String> names, String given) {
+        String letters = letters(given);
+        return names.stream()
+                .filter(name -> differByOneTypo(letters, letters(name)) || differByOneTypo(given, name))
+                .min(Comparator.comparing((String name) -> !letters(name).equals(letters))
+                        .thenComparing(Comparator.naturalOrder()));
+    }
+
+    private static boolean differByOneTypo(String one, String other) {
+        int start = 0;
+        while (start < Math.min(one.length(), other.length()) && one.charAt(start) == other.charAt(start)) {
+            start++;
+        }
+        int end = one.length();
+        int otherEnd = other.length();
+        while (end > start && otherEnd > start && one.charAt(end - 1) == other.charAt(otherEnd - 1)) {
+            end--;
+            otherEnd--;
+        }
+        return Math.max(end, otherEnd) - start <= 1
+                || (end - start == 2
+                        && otherEnd == end
+                        && one.charAt(start) == other.charAt(start + 1)
+                        && one.charAt(start + 1) == other.charAt(start));
+    }
+
+    private static String letters(String name) {
+        return plain(name).replace(".", "");
     }
 
     private static String plain(String name) {

@@ -3,6 +3,7 @@ package io.tidemark.nearmiss;
 import io.netty.buffer.Unpooled;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
+import io.tidemark.FixtureRequests;
 import io.tidemark.account.CloseCall;
 import io.tidemark.account.When;
 import io.tidemark.broker.protocol.ApiKey;
@@ -67,9 +68,9 @@ public abstract class RiskWatch implements AutoCloseable {
     final RiskWatch begin(@Nullable Trial second) {
         trial = second;
         if (second != null) {
-            observer = cluster.requests().on(apis).intercept(this::onMessage);
+            observer = FixtureRequests.of(cluster).on(apis).intercept(this::onMessage);
         } else if (observesWrites()) {
-            observer = cluster.requests().on(ApiKey.PRODUCE).observe(this::onMessage);
+            observer = FixtureRequests.of(cluster).on(ApiKey.PRODUCE).observe(this::onMessage);
         }
         return this;
     }

@@ -3,6 +3,7 @@ package io.tidemark.nearmiss;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterNode;
+import io.tidemark.FixtureRequests;
 import io.tidemark.PartitionHandle;
 import io.tidemark.account.Account;
 import io.tidemark.broker.protocol.ApiKey;
@@ -63,7 +64,7 @@ final class UnreplicatedWrite extends RiskWatch {
                     .orElse(null);
             clientId = message.clientId();
             if (partition != null && trial != null) {
-                healLater(cluster.requests()
+                healLater(FixtureRequests.of(cluster)
                         .fromNodes()
                         .toBroker(message.nodeId())
                         .partition(written.topic(), written.partition())

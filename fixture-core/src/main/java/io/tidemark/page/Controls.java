@@ -92,8 +92,9 @@ final class Controls {
                         : new Button("Pause", name, state.isUp() && can(Capability.PAUSE), node::pause));
         buttons.add(linkFault("Cut", "End cut", name, () -> cluster.links().isolate(node.id())));
         if (node.isBroker()) {
-            buttons.add(
-                    linkFault("Stall", "End stall", name, () -> cluster.links().stallReplication(node.id())));
+            buttons.add(linkFault("Stall", "End stall", name, () -> cluster.links()
+                    .stallReplication(node.id())
+                    .maybe()));
         }
         return new Group(
                 (node.isBroker() ? Html.broker(node.id()) : name) + " "

@@ -39,6 +39,7 @@ record KafkaAssignor(org.apache.kafka.coordinator.group.api.assignor.PartitionAs
         } catch (Exception | LinkageError | AssertionError e) {
             String failure = "The assignor " + plugin.getClass().getName() + " failed: " + e;
             LOG.warn("{}", failure, e);
+            PluginCalls.reportIfError(plugin, e);
             throw new Rejection(ErrorCode.UNKNOWN_SERVER_ERROR, failure);
         }
     }

@@ -59,6 +59,7 @@ final class KafkaPolicies {
         } catch (Exception | LinkageError | AssertionError e) {
             String failure = "The policy " + plugin.getClass().getName() + " failed: " + e;
             LOG.warn("{}", failure, e);
+            PluginCalls.reportIfError(plugin, e);
             return new Refusal(ErrorCode.UNKNOWN_SERVER_ERROR, failure);
         }
     }

@@ -7,7 +7,7 @@ import java.util.Locale;
  * The kinds into which a replay sorts its faults. It tries them in this order, and reports a guarantee for each.
  *
  * <pre>{@code
- * @Replay(strict = true, faults = FaultKind.CRASH)
+ * @Replay(faults = FaultKind.CRASH)
  * void paysAnOrder() {}
  * }</pre>
  */

@@ -6,6 +6,7 @@ import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.errors.Mistake;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -16,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Passes requests and their answers to a listener, one at a time and in a thread of its own, until it is closed. The listener
- * may use the cluster. An exception of it is logged, and the next message follows. Thread-safe.
+ * may use the cluster. If it throws, the next message follows, and the test fails at its end. Thread-safe.
  *
  * <pre>{@code
  * try (RequestObserver observer = cluster.requests().on("PRODUCE").observe(System.out::println)) {
@@ -32,6 +33,7 @@ public final class RequestObserver implements AutoCloseable {
     private final RequestFaultRegistry registry;
     private final long id;
     private final Consumer<ObservedMessage> listener;
+    private final Consumer<Mistake> reporter;
     private final ExecutorService thread = new ThreadPoolExecutor(
             0,
             1,
@@ -41,10 +43,12 @@ public final class RequestObserver implements AutoCloseable {
             task -> new Thread(task, "tidemark-observer"),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    RequestObserver(RequestFaultRegistry registry, long id, Consumer<ObservedMessage> listener) {
+    RequestObserver(
+            RequestFaultRegistry registry, long id, Consumer<ObservedMessage> listener, Consumer<Mistake> reporter) {
         this.registry = registry;
         this.id = id;
         this.listener = listener;
+        this.reporter = reporter;
     }
 
     void onObserved(int nodeId, MessageObserved event) {
@@ -55,14 +59,27 @@ public final class RequestObserver implements AutoCloseable {
                         ? event.api().newRequest()
                         : event.api().newResponse();
                 body.read(new MessageReader(Unpooled.wrappedBuffer(event.body())), event.version());
-                listener.accept(
-                        new ObservedMessage(nodeId, event.clientId(), body, timeNanos, () -> release(nodeId, event)));
+                pass(
+                        new ObservedMessage(nodeId, event.clientId(), body, timeNanos, () -> release(nodeId, event)),
+                        event);
             } catch (RuntimeException e) {
-                LOG.warn("The listener failed at {} of client [{}]", event.api(), event.clientId(), e);
+                LOG.warn("Cannot read {} of client [{}] for a listener", event.api(), event.clientId(), e);
             } finally {
                 release(nodeId, event);
             }
         });
+    }
+
+    private void pass(ObservedMessage message, MessageObserved event) {
+        try {
+            listener.accept(message);
+        } catch (Exception | AssertionError | LinkageError | StackOverflowError e) {
+            LOG.warn("The listener failed at {} of client [{}]", event.api(), event.clientId(), e);
+            reporter.accept(new Mistake(
+                    "listener for requests",
+                    "has thrown " + e + " at " + event.api() + " of client [" + event.clientId() + "]",
+                    e));
+        }
     }
 
     private void release(int nodeId, MessageObserved event) {

@@ -13,6 +13,7 @@ import io.tidemark.broker.faults.request.Trigger;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.errors.Mistake;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -51,6 +53,7 @@ public final class RequestRule {
             RequestFaultRegistry registry,
             IntConsumer nodeCheck,
             FaultListener faultListener,
+            Supplier<Consumer<Mistake>> reporters,
             Consumer<RequestFault> onDeclared) {}
 
     /**
@@ -58,10 +61,16 @@ public final class RequestRule {
      *
      * @param nodeCheck throws an exception if no node has the given id
      * @param faultListener is notified when faults are declared, triggered or healed
+     * @param reporters is asked when a listener or a condition is given, for what gets its exceptions
      * @param seed the seed for random choices
      */
-    public RequestRule(RequestFaultRegistry registry, IntConsumer nodeCheck, FaultListener faultListener, long seed) {
-        this(new Context(registry, nodeCheck, faultListener, fault -> {}), seed);
+    public RequestRule(
+            RequestFaultRegistry registry,
+            IntConsumer nodeCheck,
+            FaultListener faultListener,
+            Supplier<Consumer<Mistake>> reporters,
+            long seed) {
+        this(new Context(registry, nodeCheck, faultListener, reporters, fault -> {}), seed);
     }
 
     private RequestRule(Context context, long seed) {
@@ -90,6 +99,7 @@ public final class RequestRule {
                         context.registry(),
                         context.nodeCheck(),
                         context.faultListener(),
+                        context.reporters(),
                         context.onDeclared().andThen(listener)),
                 scope,
                 trigger,
@@ -243,10 +253,18 @@ public final class RequestRule {
 
     /**
      * Applies the fault only while a condition is true. The condition is evaluated on a node's thread and must not
-     * block.
+     * block. If it throws, the request passes, and the test fails at its end.
      */
     public RequestRule when(BooleanSupplier newCondition) {
-        return new RequestRule(context, scope, trigger.conditional(), newCondition);
+        Consumer<Mistake> reporter = context.reporters().get();
+        return new RequestRule(context, scope, trigger.conditional(), () -> {
+            try {
+                return newCondition.getAsBoolean();
+            } catch (RuntimeException | AssertionError | LinkageError e) {
+                reporter.accept(new Mistake("condition of the rule [" + this + "]", "has thrown " + e, e));
+                return false;
+            }
+        });
     }
 
     /**
@@ -478,7 +496,8 @@ public final class RequestRule {
         }
         RequestFaultRegistry registry = context.registry();
         long id = registry.nextId();
-        RequestObserver observer = new RequestObserver(registry, id, listener);
+        RequestObserver observer =
+                new RequestObserver(registry, id, listener, context.reporters().get());
         registry.add(observer, new RequestFaultSpec(id, scope, trigger, new ObserveAction(holds)));
         return observer;
     }

@@ -445,7 +445,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     }
 
     public ClusterSpec spec() {
-        RunProperties.warnOfUnknown();
+        RunProperties.checkSystemProperties();
         ReplayNotice.warnWithoutPlatform();
         if (backend == BackendType.RUNNING && !settingsOfNodes().isEmpty()) {
             throw new UnsupportedByBackendException(

@@ -1,6 +1,7 @@
 package io.tidemark.clients;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.evidence.Evidence;
@@ -41,6 +42,16 @@ class SettingCheckIT {
                 .contains(
                         "The Producer of the test has the setting [linger.msec], which it does not know and ignores; did"
                                 + " you mean [linger.ms]?");
+    }
+
+    @Test
+    void aSettingThatIsOneTypoAwayFromAKnownOneIsRefused() {
+        assertThatThrownBy(() -> producer("ack", "1")).hasMessageEndingWith("did you mean [acks]?");
+        assertThatThrownBy(() -> producer("linger_ms", "1")).hasMessageEndingWith("did you mean [linger.ms]?");
+        assertThatThrownBy(() -> cluster.clients()
+                        .consumer(String.class, String.class, Map.of("isolation.levle", "read_committed")))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageEndingWith("did you mean [isolation.level]?");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.tidemark.names;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.broker.config.BrokerConfigs;
 import java.io.File;
@@ -63,9 +65,7 @@ class RunPropertiesTest {
                 "other",
                 "tidemark.evidence.dir",
                 "tidemark.kafka.release",
-                "tidemark.nearMisses",
-                "tidemark.xyz",
-                "\uFEFFtidemark.backend");
+                "tidemark.xyz");
         List<String> lines = new ArrayList<>();
         try {
             RunProperties.warnOfUnknown(names, lines::add);
@@ -79,9 +79,34 @@ class RunPropertiesTest {
                 .containsExactly(
                         "Did you mean [tidemark.evidence.directory]?",
                         "Set it as a config of the cluster.",
-                        "Did you mean [tidemark.near.misses]?",
-                        "The settings are " + RunProperties.NAMES + ".",
-                        "Did you mean [tidemark.backend]?");
+                        "The settings are " + RunProperties.NAMES + ".");
+    }
+
+    @Test
+    void refusesANameThatIsOneTypoAwayFromASetting() {
+        for (String name : List.of(
+                "tidemark.maners",
+                "tidemark.mannners",
+                "tidemark.mannres",
+                "tidemark.mannors",
+                "tidemrak.manners",
+                "tiedmark.manners",
+                "Tidemark_Manners",
+                "-Dtidemark.manners",
+                "\uFEFFtidemark.manners")) {
+            assertThatThrownBy(() -> RunProperties.refuseTypos(List.of(name)), name)
+                    .hasMessageEndingWith("Did you mean [tidemark.manners]?");
+        }
+    }
+
+    @Test
+    void acceptsEachSettingAndTheNamesOfOthers() {
+        assertThatCode(() -> {
+                    RunProperties.refuseTypos(RunProperties.NAMES);
+                    RunProperties.refuseTypos(List.of(
+                            "tidemark.replayed", "tidemark.version", "tidemark.route.pay", "tidemark.jar", "manners"));
+                })
+                .doesNotThrowAnyException();
     }
 
     private static void collect(File folder, Set<String> names) throws IOException {

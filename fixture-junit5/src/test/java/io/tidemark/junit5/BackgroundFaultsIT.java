@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.schedule.BackgroundFaults;
+import io.tidemark.chaos.schedule.FaultType;
 import io.tidemark.chaos.schedule.Schedule;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.evidence.Evidence;
@@ -46,6 +47,7 @@ class BackgroundFaultsIT {
         assertThat(printed).isEqualTo(faults.schedule());
         assertThat(printed.steps()).hasSize(2 * (int) faults.count());
         assertThat(printed.toString()).startsWith("at 0 ms").endsWith("heal\n");
+        assertThat(printed.steps()).allMatch(step -> step.isMaybe() || step.faultType() == FaultType.HEAL);
     }
 
     @Test
@@ -104,6 +106,18 @@ class BackgroundFaultsIT {
         assertThat(run.in(TooQuick.class).failure()).hasStackTraceContaining("ended before any fault");
     }
 
+    @Test
+    @KafkaCluster
+    void aStepThatNeverCameFailsTheTestUnlessItIsOptional(Chaos chaos) {
+        BackgroundFaults late =
+                BackgroundFaults.play(chaos, Schedule.parse("at 0 ms skew 1 5ms\nat 3600000 ms kill 1"));
+        assertThatThrownBy(late::close).hasMessageContaining("ended before the step [at 3600000 ms kill 1]");
+
+        BackgroundFaults.play(
+                        chaos, Schedule.parse("at 0 ms skew 1 5ms\nat 3600000 ms maybe kill 1\nat 3600001 ms heal"))
+                .close();
+    }
+
     @KafkaCluster
     static class Failing {
         @Test
@@ -136,7 +150,7 @@ class BackgroundFaultsIT {
             faults = BackgroundFaults.play(
                     chaos,
                     Schedule.parse(IntStream.range(0, 2_000)
-                            .mapToObj(i -> "at " + i * 20 + (i % 2 == 0 ? " ms kill 2" : " ms restart 2"))
+                            .mapToObj(i -> "at " + i * 20 + (i % 2 == 0 ? " ms maybe kill 2" : " ms restart 2"))
                             .collect(Collectors.joining("\n"))));
         }
 

@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.Cluster;
 import java.io.File;
@@ -18,14 +19,14 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /** Settings of a run as parameters of JUnit. They become system properties, so the runs have a JVM of their own. */
 class RunParametersIT {
     @Test
-    void parametersReachEachClusterAndUnknownNamesAreReportedOnce(@TempDir Path folder) throws Exception {
+    void parametersReachEachClusterAndUnknownNamesAreReportedOnceOrRefused(@TempDir Path folder) throws Exception {
         Files.writeString(
-                folder.resolve("junit-platform.properties"), "tidemark.departures=off\ntidemark.manner=worst\n");
+                folder.resolve("junit-platform.properties"), "tidemark.departures=off\ntidemark.mannerism=worst\n");
         Path output = folder.resolve("output");
         ProcessBuilder command = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",
-                "-Dtidemark.backnd=processes",
+                "-Dtidemark.nodes=processes",
                 Runs.class.getName());
         command.environment().put("CLASSPATH", folder + File.pathSeparator + System.getProperty("java.class.path"));
         Process jvm = command.redirectErrorStream(true)
@@ -41,9 +42,12 @@ class RunParametersIT {
                 .containsSubsequence(
                         "built: false", "after the session: null", "declared: false", "after the engine: null")
                 .containsOnlyOnce(
-                        "[tidemark.manner], which is no setting of a test run. Did you mean [tidemark.manners]?")
-                .containsOnlyOnce("[tidemark.backnd]")
-                .containsOnlyOnce("[tidemark.late]");
+                        "[tidemark.mannerism], which is no setting of a test run. Did you mean [tidemark.manners]?")
+                .containsOnlyOnce("[tidemark.nodes]")
+                .containsOnlyOnce("[tidemark.late]")
+                .contains(
+                        "parameter: Tidemark refuses [tidemark.maners]",
+                        "property: Tidemark refuses [tidemark.backnd]");
     }
 
     private static void print(String when) {
@@ -61,6 +65,14 @@ class RunParametersIT {
             // As in a suite, only the engine sees this parameter.
             InnerRun.with("tidemark.departures", "off", Declared.class).passed(1);
             print("after the engine");
+            Throwable ofParameter = catchThrowable(() -> LauncherFactory.create()
+                    .execute(LauncherDiscoveryRequestBuilder.request()
+                            .configurationParameter("tidemark.maners", "worst")
+                            .build()));
+            System.out.println("parameter: " + ofParameter.getMessage());
+            System.setProperty("tidemark.backnd", "processes");
+            System.out.println(
+                    "property: " + catchThrowable(() -> print("mistyped")).getMessage());
         }
     }
 

@@ -349,7 +349,7 @@ class DocsFeaturesIT {
         Schedule drawn = Schedule.random(42, 1, 2, 3)
                 .with(FaultType.KILL, FaultType.PAUSE)
                 .build();
-        System.out.println(drawn); // at 1076 ms killSilently 3, and so on; Schedule.parse(text) accepts it
+        System.out.println(drawn); // at 1076 ms maybe killSilently 3, and so on; Schedule.parse(text) accepts it
         // docs: end
         assertThat(Schedule.parse(drawn.toString())).isEqualTo(drawn);
     }

@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
  * // the test continues, while one broker after the other fails and comes back
  * }</pre>
  *
- * <p>If the test ends before the last steps of a schedule, these are dropped with a warning in the log. If a step or a
+ * <p>A test that ends before a fault of its schedule fails, unless that step has {@code maybe}, as random ones do. If a step or a
  * condition throws, the faults are healed at once, and {@link #count()} and {@link #close()} throw. While the test
  * calls {@code cluster.heal()} or {@code cluster.reset()}, the schedule waits. It then continues, and leaves out the
  * restart of a node that is running already.
@@ -120,8 +120,8 @@ public final class BackgroundFaults implements AutoCloseable {
      * Ends the thread after its present step, and heals its faults. Calling it again has no effect.
      *
      * @throws ClusterException if a step has failed, or the cluster does not recover
-     * @throws AssertionError if no fault was played, or if the condition or the trigger of a step without {@code maybe}
-     *     never came
+     * @throws AssertionError if no fault was played, or if the time, the condition or the trigger of a fault without
+     *     {@code maybe} never came
      */
     @Override
     public void close() {

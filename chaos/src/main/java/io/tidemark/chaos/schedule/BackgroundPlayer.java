@@ -22,6 +22,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -184,21 +185,16 @@ final class BackgroundPlayer implements FaultPlayer {
         if (inVain != null) {
             throw new AssertionError(inVain.getMessage() + "\nThe schedule:\n" + toRepeat());
         }
-        List<Step> missed = waiting.stream()
+        List<Step> missed = Stream.concat(timed.stream(), waiting.stream())
                 .filter(step -> !step.isMaybe() && isFault(step))
                 .toList();
         if (faultCount() == 0 || !missed.isEmpty()) {
-            throw new AssertionError("The test ended before " + (missed.isEmpty() ? "any fault" : missed)
-                    + " was played in the background, so it has not shown what it claims to show. Begin the schedule at 0 ms,"
-                    + " or continue until BackgroundFaults.count() is high enough.\n"
-                    + new ScheduleResult(List.copyOf(done))
-                    + "The schedule:\n" + toRepeat());
-        }
-        if (randomSeed.isEmpty()) {
-            timed.stream()
-                    .filter(BackgroundPlayer::isFault)
-                    .findFirst()
-                    .ifPresent(step -> LOG.warn("The test ended before the step [{}] of its schedule", step));
+            throw new AssertionError(
+                    "The test ended before " + (faultCount() == 0 ? "any fault" : "the step [" + missed.get(0) + "]")
+                            + " was played in the background, so it has not shown what it claims to show. Begin the schedule at 0 ms,"
+                            + " or continue until BackgroundFaults.count() is high enough. A later step that may not come needs maybe.\n"
+                            + new ScheduleResult(List.copyOf(done))
+                            + "The schedule:\n" + toRepeat());
         }
     }
 

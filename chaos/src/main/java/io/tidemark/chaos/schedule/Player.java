@@ -78,9 +78,12 @@ final class Player {
                 return holds;
             });
             cluster.requireNoHalt();
-            if (timed.isEmpty() && !waiting.isEmpty() && end.hasPassed()) {
-                throw new AssertionError(
-                        "The conditions of some steps never held: " + waiting + ". The schedule:\n" + schedule);
+            if (timed.isEmpty() && end.hasPassed()) {
+                waiting.removeIf(Step::isMaybe);
+                if (!waiting.isEmpty()) {
+                    throw new AssertionError(
+                            "The conditions of some steps never held: " + waiting + ". The schedule:\n" + schedule);
+                }
             }
             return timed.isEmpty() && waiting.isEmpty();
         };
@@ -122,7 +125,7 @@ final class Player {
         try {
             step.faultType().act(new ActionContext(cluster, chaos, step.arguments()));
         } catch (RuntimeException e) {
-            if (!step.isMaybe()) {
+            if (!step.isMaybe() || !isRefusal(step.faultType(), e)) {
                 throw e;
             }
             impossible = String.valueOf(e.getMessage());
@@ -133,6 +136,14 @@ final class Player {
             chaos.maybe();
         }
         return new PlayedStep(sinceMs, step, impossible, faults);
+    }
+
+    /** Returns false if a fault that needs only a node in the right state, such as a kill, has failed for another reason. */
+    private static boolean isRefusal(FaultType type, RuntimeException e) {
+        return type.mayMiss()
+                || type.severity() == FaultSeverity.NONE
+                || e instanceof IllegalStateException
+                || e instanceof IllegalArgumentException;
     }
 
     private void heal() {

@@ -237,7 +237,13 @@ public final class RandomSchedule {
     }
 
     private Step step(long atMs, FaultType faultType, List<Integer> left) {
-        return new Step(atMs, "", faultType.mayMiss(), faultType, randomArguments.argumentsFor(faultType, left));
+        // The test has not chosen the fault, and may end before it.
+        return new Step(
+                atMs,
+                "",
+                faultType.severity() != FaultSeverity.NONE,
+                faultType,
+                randomArguments.argumentsFor(faultType, left));
     }
 
     private long about(long ms) {

@@ -38,7 +38,7 @@ public record Schedule(List<Step> steps) {
      *
      * @param atMs the time in milliseconds from the start; -1 for a step that waits for a condition
      * @param condition the name of the condition that triggers the step; empty for a step with a time
-     * @param isMaybe true if the step is optional: it may be impossible, and its fault may never be triggered
+     * @param isMaybe true if the step is optional: it may be impossible or never come, and its fault may never be triggered
      * @param faultType the action
      * @param arguments the arguments of the action, as in the text: for example a node's id or a duration
      */
@@ -135,7 +135,7 @@ public record Schedule(List<Step> steps) {
      * @return the steps that were played, with how often each fault was triggered
      * @throws IllegalArgumentException if a step names an unknown condition, or a node that neither exists nor is added
      *     by a step
-     * @throws AssertionError if a condition never becomes true, a step fails, or the cluster does not recover in time;
+     * @throws AssertionError if the condition of a step without {@code maybe} never becomes true, a step fails, or the cluster does not recover in time;
      *     the message contains the schedule
      */
     public ScheduleResult play(

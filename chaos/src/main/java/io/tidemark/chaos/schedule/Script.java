@@ -95,7 +95,7 @@ public final class Script {
             this.condition = condition;
         }
 
-        /** Makes the step optional: it may be impossible, and its fault need not be triggered. */
+        /** Makes the step optional: it may be impossible or never come, and its fault need not be triggered. */
         public Moment maybe() {
             isMaybe = true;
             return this;

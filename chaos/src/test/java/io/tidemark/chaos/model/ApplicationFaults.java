@@ -86,6 +86,8 @@ final class ApplicationFaults {
                     if (application.design.reading() == Reading.SHARE) {
                         trial.chaos("group('" + group + "').expireLocks()", chaos -> chaos.group(group)
                                 .expireLocks());
+                        // The expiry of the member may have released them.
+                        trial.chaos("maybe()", chaos -> chaos.maybe());
                     }
                     if (isReplaced) {
                         trial.check();

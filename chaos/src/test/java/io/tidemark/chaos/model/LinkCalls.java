@@ -4,6 +4,7 @@ import static io.tidemark.chaos.model.Transcript.arguments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.model.Model.Kind;
 import io.tidemark.chaos.model.Trial.ChaosCall;
 import io.tidemark.state.NodeState;
@@ -99,6 +100,8 @@ final class LinkCalls {
             } else {
                 cut(trial, other, id);
             }
+            // The two nodes may have no partition in common.
+            trial.chaos("maybe()", Chaos::maybe);
         });
     }
 

@@ -66,7 +66,7 @@ class FaultTextIT {
         RequestFault inJava = isFault
                 ? (RequestFault) result
                 : isStall ? ((ReplicationRule) result).stall() : ((RequestRule) result).duplicate();
-        inJava.heal();
+        inJava.maybe().heal();
         String word = method.getName()
                 + (arguments.isEmpty() ? "" : "=")
                 + String.join(",", arguments.stream().map(Argument::text).toList());

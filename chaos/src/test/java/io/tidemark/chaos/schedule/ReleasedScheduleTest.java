@@ -98,7 +98,10 @@ class ReleasedScheduleTest {
                 .lasting(ofMillis(30_000))
                 .build();
         try (InputStream file = getClass().getResourceAsStream("/released/random-975964a3.txt")) {
-            assertThat(drawn).isEqualTo(Schedule.parse(new String(file.readAllBytes(), UTF_8)));
+            assertThat(drawn.steps())
+                    .usingRecursiveFieldByFieldElementComparatorIgnoringFields("isMaybe")
+                    .isEqualTo(Schedule.parse(new String(file.readAllBytes(), UTF_8))
+                            .steps());
         }
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.dropin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.model.ExposedPort;
@@ -9,13 +10,17 @@ import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.PortBinding;
 import com.github.dockerjava.api.model.Ports;
 import io.tidemark.Cluster;
+import io.tidemark.TestMistakes;
 import io.tidemark.broker.network.PortReservation;
+import io.tidemark.dropin.fixtures.StandIns;
 import io.tidemark.state.NodeState;
+import io.tidemark.waiting.Wait;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
@@ -59,6 +64,27 @@ class ContainerCallsIT {
                         .getBindings()
                         .get(ExposedPort.tcp(9092)))
                 .containsExactly(Ports.Binding.bindIpAndPort("127.0.0.1", port));
+    }
+
+    @Test
+    void anExceptionOfALogConsumerIsAMistakeOfTheTest() {
+        container
+                .withLogConsumer(frame -> {
+                    throw new IllegalStateException("no parser");
+                })
+                .start();
+        TestMistakes mistakes =
+                TestMistakes.of(StandIns.find(container).orElseThrow().cluster());
+
+        AtomicReference<Throwable> failure = new AtomicReference<>();
+        Wait.upTo(Duration.ofSeconds(60), "the first line").until(() -> {
+            failure.set(catchThrowable(mistakes::requireNoneOutsideOfTests));
+            return failure.get() != null;
+        });
+
+        assertThat(failure.get())
+                .hasMessageContaining("log consumer has thrown")
+                .hasRootCauseMessage("no parser");
     }
 
     @Test

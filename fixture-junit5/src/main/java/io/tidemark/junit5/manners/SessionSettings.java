@@ -11,7 +11,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Exports the settings of a session, and warns of unknown ones. It begins with the discovery, in which a static field may
+ * Exports the settings of a session, refuses mistyped ones, and warns of other unknown ones. It begins with the discovery, in which a static field may
  * already start a cluster.
  */
 final class SessionSettings implements LauncherDiscoveryListener, TestExecutionListener {
@@ -21,7 +21,21 @@ final class SessionSettings implements LauncherDiscoveryListener, TestExecutionL
 
     @Override
     public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+        if (!hasEnded) {
+            refuseTypos(request.getConfigurationParameters());
+        }
         export(request.getConfigurationParameters());
+    }
+
+    /** Only an exception during the discovery ends the run. */
+    private static void refuseTypos(ConfigurationParameters parameters) {
+        try {
+            RunProperties.refuseTypos(namesOf(parameters));
+        } catch (IllegalArgumentException e) {
+            // Gradle does not show the message of the exception.
+            ReportOutput.print(String.valueOf(e.getMessage()));
+            throw e;
+        }
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.tidemark.dropin.hooks;
 
 import io.tidemark.Cluster;
+import io.tidemark.TestMistakes;
 import io.tidemark.dropin.fixtures.ObservedTest;
 import io.tidemark.dropin.fixtures.StandIn;
 import io.tidemark.dropin.fixtures.StandIns;
@@ -77,7 +78,12 @@ public final class JupiterHook
     @Override
     public void afterAll(ExtensionContext context) {
         if (context.getParent().flatMap(ExtensionContext::getTestClass).isEmpty()) {
+            List<Cluster> used = StandIn.clusters(StandIns.ofTest(context.getRequiredTestClass()));
             StandIns.leave(context.getRequiredTestClass());
+            if (!StandIns.hasRunningClass()) {
+                // The broker of a cached context, or a global one, is closed too late to fail anything.
+                used.forEach(cluster -> TestMistakes.of(cluster).requireNoneOutsideOfTests());
+            }
         }
     }
 

@@ -1,0 +1,119 @@
+package io.tidemark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.tidemark.errors.Mistake;
+import io.tidemark.requests.RequestObserver;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+class TestMistakesIT {
+    private static final Mistake MISTAKE = new Mistake("check", "was in vain");
+
+    private final Cluster cluster = Cluster.builder().topic("orders").start();
+    private final TestMistakes mistakes = TestMistakes.of(cluster);
+    private final ExecutorService other = Executors.newSingleThreadExecutor();
+
+    @AfterEach
+    void close() {
+        other.shutdown();
+        cluster.close();
+    }
+
+    private AutoCloseable begin(String name) {
+        return RunningTests.of(cluster).begin(name);
+    }
+
+    private void send() throws Exception {
+        cluster.clients()
+                .producer(String.class, String.class)
+                .send(new ProducerRecord<>("orders", "order"))
+                .get();
+    }
+
+    @Test
+    void amongParallelTestsOnlyTheOneFailsWhoseThreadHasMadeTheMistake() throws Exception {
+        AutoCloseable correct = other.submit(() -> begin("correct")).get();
+        AutoCloseable wrong = begin("wrong");
+        CompletableFuture.runAsync(() -> mistakes.report(MISTAKE), task -> new Thread(task).start())
+                .join();
+
+        assertThatThrownBy(wrong::close).hasMessageEndingWith("check was in vain");
+        assertThatCode(correct::close).doesNotThrowAnyException();
+    }
+
+    @Test
+    void aMistakeOnAThreadOfNoTestFailsTheLastOfThem() throws Exception {
+        other.submit(() -> {}).get();
+        AutoCloseable first = begin("first");
+        AutoCloseable last = begin("last");
+        other.submit(() -> mistakes.report(MISTAKE)).get();
+
+        assertThatCode(first::close).doesNotThrowAnyException();
+        assertThatThrownBy(last::close).hasMessageContaining("one of the parallel tests [first, last]");
+    }
+
+    @Test
+    void aSuspicionEndsWithWhatTheTestDoesLaterAlsoIfAResetRemovesThat() {
+        AutoCloseable test = begin("creates");
+        mistakes.suspect(() -> cluster.topic("later").exists() ? Optional.empty() : Optional.of(MISTAKE));
+        cluster.createTopic("later", topic -> {});
+        cluster.reset();
+
+        assertThatCode(test::close).doesNotThrowAnyException();
+    }
+
+    @Test
+    void theFirstErrorOfAListenerFailsItsTest() throws Exception {
+        AutoCloseable test = begin("observes");
+        AssertionError error = new AssertionError("acks");
+        try (RequestObserver observer = cluster.requests().on("PRODUCE").observe(message -> {
+            throw error;
+        })) {
+            send();
+        }
+
+        assertThatThrownBy(test::close)
+                .hasMessageContaining("listener for requests has thrown java.lang.AssertionError: acks at PRODUCE")
+                .hasCauseReference(error)
+                .hasNoSuppressedExceptions();
+    }
+
+    @Test
+    void anErrorOfAConditionLetsTheRequestPassAndFailsItsTest() throws Exception {
+        AutoCloseable test = begin("decides");
+        cluster.requests()
+                .on("PRODUCE")
+                .when(() -> {
+                    throw new IllegalStateException("no flag");
+                })
+                .hold();
+        send();
+
+        assertThatThrownBy(test::close).hasMessageContainingAll("condition of the rule [PRODUCE", "no flag");
+    }
+
+    @Test
+    void anErrorOfTheFixturesOwnListenerFailsNoTest() throws Exception {
+        AutoCloseable test = begin("sends");
+        CompletableFuture<Void> called = new CompletableFuture<>();
+        try (RequestObserver observer = FixtureRequests.of(cluster)
+                .on("PRODUCE")
+                .observe(message -> {
+                    called.complete(null);
+                    throw new IllegalStateException("of the fixture");
+                })) {
+            send();
+        }
+
+        assertThat(called).isDone();
+        assertThatCode(test::close).doesNotThrowAnyException();
+    }
+}
