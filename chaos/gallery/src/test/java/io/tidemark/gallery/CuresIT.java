@@ -153,10 +153,8 @@ class CuresIT {
         assertThatThrownBy(() -> judge(cure, patientOf(cure), false).assertHolds())
                 .as("%s", cure)
                 .message()
-                // The failure of verify() breaks long lines, and begins each sentence with a capital.
-                .satisfies(message -> assertThat(message.replaceAll("\\s+", " "))
-                        .containsIgnoringCase("usual cure: "
-                                + cure.text("bills", patientOf(cure).application() instanceof Application.SpringBoot)));
+                .satisfies(message -> assertNames(
+                        message, cure.text("bills", patientOf(cure).application() instanceof Application.SpringBoot)));
 
         ExactlyOnceVerdict cured = judge(cure, patientOf(cure), true);
         // With a long timeout, the only trial of that test is impossible.
@@ -202,10 +200,16 @@ class CuresIT {
     void findingGoesWithItsCureForSpring(Cure cure) throws Exception {
         assertThatThrownBy(
                         () -> judge(cure, springPatientOf(cure, false), false).assertHolds())
-                .hasMessageContaining("usual cure: " + cure.text("bills", true));
+                .message()
+                .satisfies(message -> assertNames(message, cure.text("bills", true)));
 
         ExactlyOnceVerdict cured = judge(cure, springPatientOf(cure, true), true);
         assertThat(cured.conclusion()).as("%s: %s", cure, cured).isEqualTo(Conclusion.HOLDS);
+    }
+
+    /** A failure breaks long lines, and begins each sentence with a capital. */
+    private static void assertNames(String failure, String cure) {
+        assertThat(failure.replaceAll("\\s+", " ")).containsIgnoringCase("usual cure: " + cure);
     }
 
     private static ExactlyOnceVerdict judge(Cure cure, Patient patient, boolean isCured) throws Exception {

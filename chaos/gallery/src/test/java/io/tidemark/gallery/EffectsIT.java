@@ -22,12 +22,8 @@ class EffectsIT {
             Set.of(Pair.IDEMPOTENT_CONSUMER, Pair.FRESH_IDEMPOTENCY_KEY, Pair.OFFSETS_OUTSIDE_TRANSACTION);
 
     /** Their damage is the order, or comes without a fault too. */
-    static final Set<Pair> UNSEEN = Set.of(
-            Pair.OVERTAKEN_RETRY,
-            Pair.UNORDERED_POOL,
-            Pair.OUTBOX_OVERTAKING,
-            Pair.READ_UNCOMMITTED,
-            Pair.IGNORED_TOMBSTONE);
+    static final Set<Pair> UNSEEN =
+            Set.of(Pair.OVERTAKEN_RETRY, Pair.UNORDERED_POOL, Pair.OUTBOX_OVERTAKING, Pair.IGNORED_TOMBSTONE);
 
     /** The correct forms that {@code verify()} has questions about. All others pass it without a waiver. */
     private static final Map<Pair, List<String>> ASKED = Map.of(
@@ -64,6 +60,11 @@ class EffectsIT {
             assertThat(verdict.conclusion())
                     .as("%s", verdict)
                     .isEqualTo(verdict.questions().isEmpty() ? Conclusion.HOLDS : Conclusion.SHOWN_NOTHING);
+        } else if (pair == Pair.READ_UNCOMMITTED) {
+            assertThat(verdict.questions())
+                    .as("%s", verdict)
+                    .map(OpenQuestion::difference)
+                    .contains("uncommitted reads of orders");
         } else if (pair == Pair.OUTBOX_CURSOR) {
             // With two instances it may lose a record without a fault, and undisturbed work then disagrees.
             assertThat(verdict.conclusion()).as("%s", verdict).isIn(Conclusion.BROKEN, Conclusion.SHOWN_NOTHING);

@@ -39,6 +39,17 @@ enum Promise {
     /** No later record can show that an output is lost, so the verdict waits for this time. */
     private static final Duration SHORT_PATIENCE = Duration.ofSeconds(25);
 
+    /** Answers the questions about what an application writes for itself, which the description of its output leaves out. */
+    static final List<String> OWN_WRITES = List.of(
+            "writes to seen at ledger-db",
+            "writes to ledger, seen at ledger-db",
+            "writes to ledger, seen at database",
+            "writes to ledger, offsets at ledger-db",
+            "writes to inbox, ledger at ledger-db",
+            "writes to ledger, outbox at ledger-db",
+            "writes to outbox, seen at ledger-db",
+            "writes to the topic orders-retry");
+
     boolean isOrdered() {
         return this != BILLS_AT_LEAST_ONCE_IN_ANY_ORDER
                 && this != LEDGER_IN_ANY_ORDER
@@ -84,6 +95,7 @@ enum Promise {
     ExactlyOnce test(Cluster cluster, Database database) {
         ExactlyOnce test =
                 this == BILLS_OF_CALLS ? input(cluster) : input(cluster).group("billing");
+        test.allowing(OWN_WRITES.toArray(String[]::new));
         return switch (this) {
             case BILLS, BILLS_OF_PAID_ORDERS -> test.to("bills");
             case BILLS_AT_LEAST_ONCE -> test.to("bills").atLeastOnce();
