@@ -25,7 +25,7 @@ public final class Servers implements BeforeAllCallback, BeforeEachCallback {
      */
     public static String variable(String name) {
         String value = exported(name);
-        System.setProperty("tidemark.replay.hosts", exported("TIDEMARK_REPLAY_HOSTS"));
+        System.setProperty("tidemark.replay.hosts", exported("TIDEMARK_SERVER_ADDRESSES"));
         return value;
     }
 

@@ -140,7 +140,7 @@ class LastRestoreIT {
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-Djava.io.tmpdir=" + folder,
-                        "-Dtidemark.replay.hosts=" + Servers.variable("TIDEMARK_REPLAY_HOSTS"),
+                        "-Dtidemark.replay.hosts=" + Servers.variable("TIDEMARK_SERVER_ADDRESSES"),
                         "-cp",
                         System.getProperty("java.class.path"),
                         program.getName(),

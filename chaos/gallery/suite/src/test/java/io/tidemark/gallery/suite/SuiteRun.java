@@ -50,7 +50,7 @@ public enum SuiteRun {
         assertThat(server).as("TIDEMARK_POSTGRES_URL, which .ci/services sets").isNotNull();
         String database = "shop_" + ProcessHandle.current().pid();
         System.setProperty("spring.datasource.url", server.replaceFirst("(//[^/]+/)[^?]*", "$1" + database));
-        System.setProperty("tidemark.replay.hosts", System.getenv("TIDEMARK_REPLAY_HOSTS"));
+        System.setProperty("tidemark.replay.hosts", System.getenv("TIDEMARK_SERVER_ADDRESSES"));
         System.setProperty("shop.mistake", Boolean.toString(this == WRONG_SUITE));
         try (Connection connection = DriverManager.getConnection(server);
                 Statement sql = connection.createStatement()) {
