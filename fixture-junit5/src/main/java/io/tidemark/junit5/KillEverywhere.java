@@ -38,6 +38,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * had passed, unless a transaction has a timeout above 60 seconds.
  * Requests to a database count too, if the application got its URL from {@code Pipeline.Instance.jdbcUrl}.
  *
+ * <p>An assertion on a topic that one more record can make false, such as {@code hasValues} or {@code hasRecords}, is checked again
+ * when the restarted application has finished its work. One that the test outdates by more input waits for that application
+ * before the test goes on. Other assertions, also those on a list that the test has read from a topic, run only once.
+ *
  * <p>To check a database, empty its tables at the start of the test, because the test runs many times. Before you read them, wait for
  * the offset commit with {@code cluster.group(id).awaitCommitted}. Otherwise the test may pass before a row is written for the second
  * time. In a secured cluster, give the application the login from {@code cluster.clientConfig()} too.
@@ -66,7 +70,7 @@ public @interface KillEverywhere {
 
     /**
      * The faults to try at each request. All but {@link ClientFault#KILL} need a {@link #client()}. The test fails if
-     * none of them could be injected. The faults that change the input of a verdict do not work here.
+     * one of them applies to a request and could never be injected. The faults that change the input of a verdict do not work here.
      *
      * <p>The assertions of the test must wait for longer than a fault lasts. If a fault stops the application, it is started again only
      * if it is a process, or if its {@code Pipeline.hasEnded} returns true.
@@ -75,7 +79,7 @@ public @interface KillEverywhere {
 
     /**
      * Topics that must have the same records at the end of each run, none lost and none repeated. By default only the
-     * test itself has to pass, which may be before the restarted application repeats something.
+     * test itself has to pass, and its exact assertions on topics have to stay true.
      *
      * <p>Each run is compared with the first one, so do not name a topic whose records may repeat, or contain a time or a random number.
      * If the topic is expected to stay empty, declare it with {@link Topic}.
@@ -83,8 +87,8 @@ public @interface KillEverywhere {
     String[] sameRecords() default {};
 
     /**
-     * The time in seconds after which no further run starts. Kills between requests that have not been tried yet come
-     * first. What is left out is reported as a skipped test.
+     * The time in seconds after which no further run starts. The test fails if that leaves out a kill. By default there is
+     * no limit.
      */
-    int timeLimitSeconds() default 120;
+    int timeLimitSeconds() default Integer.MAX_VALUE;
 }

@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
@@ -18,6 +19,7 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 /** Tests {@link KillEverywhere}. */
 class KillEverywhereIT {
@@ -60,6 +62,23 @@ class KillEverywhereIT {
             Producer<String, String> producer = producer(servers);
             producer.send(new ProducerRecord<>("bills", "order-0")).get();
             return producer;
+        }
+    }
+
+    @Test
+    void failsIfTheTimeLimitLeavesOutSomeKills() {
+        InnerRun.of(SlowAfterTheFirstRun.class).failedAt("[4] nothing shown", "has left 1 of 2 faults untried");
+    }
+
+    static class SlowAfterTheFirstRun {
+        @KillEverywhere(timeLimitSeconds = 3)
+        void writes(TestedApplication application, TestInfo run) {
+            application.start(Hurried::writeOne);
+            if (!run.getDisplayName().contains("without a kill")) {
+                await("the end of the time limit")
+                        .pollDelay(Duration.ofSeconds(3))
+                        .until(() -> true);
+            }
         }
     }
 

@@ -8,6 +8,7 @@ import io.tidemark.requests.ClientFault;
 import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,9 @@ import java.util.concurrent.atomic.AtomicInteger;
  *         .assertHolds();
  * }</pre>
  *
+ * <p>An assertion on a topic that one more record can make false, such as {@code hasValues}, is checked again when the restarted
+ * application has finished its work.
+ *
  * <p>The first run has no kill, and records the requests. A later run has to recognize its request again, here and with
  * {@code @KillEverywhere}:
  *
@@ -55,7 +59,7 @@ public final class KillTest {
     private String clientId = "";
     private Set<ClientFault> faults = Set.of(ClientFault.KILL);
     private Set<String> sameRecords = Set.of();
-    private Duration timeLimit = Duration.ofMinutes(2);
+    private Duration timeLimit = ChronoUnit.FOREVER.getDuration();
 
     private KillTest(List<Cluster> clusters) {
         this.clusters = clusters;
@@ -105,14 +109,14 @@ public final class KillTest {
 
     /**
      * Requires that these topics have the same records at the end as without a kill, none lost and none repeated. By
-     * default only the test itself has to pass.
+     * default only the test itself has to pass, and its exact assertions on topics have to stay true.
      */
     public KillTest sameRecordsIn(String... topics) {
         sameRecords = Set.of(topics);
         return this;
     }
 
-    /** Sets the time after which no further run starts; two minutes by default. */
+    /** Sets the time after which no further run starts. The verdict does not hold if that leaves out a kill. By default there is no limit. */
     public KillTest timeLimit(Duration limit) {
         timeLimit = limit;
         return this;

@@ -46,7 +46,8 @@ public record KillVerdict(List<String> kills, List<AssertionError> findings, Lis
     }
 
     /**
-     * Fails if the test has failed after a kill, and also if no kill was tried or none could cut the output.
+     * Fails if the test has failed after a kill. It also fails if the time limit has left out a kill, if a kind of fault could never be
+     * injected, or if no kill could cut the output.
      *
      * @throws AssertionError with a message that contains {@link #report()}
      */

@@ -96,6 +96,11 @@ final class FaultRun implements TestRun {
         }
         if (result.wasInjected()) {
             expected.requireSameRecords(name(), application.cluster);
+            try {
+                run.requireClaims();
+            } catch (AssertionError e) {
+                throw new AssertionError(name() + ": " + e.getMessage(), e);
+            }
         }
     }
 }

@@ -6,6 +6,7 @@ import io.tidemark.chaos.engine.report.ReportFiles;
 import io.tidemark.chaos.judge.report.Coverage;
 import io.tidemark.chaos.judge.report.Gap;
 import io.tidemark.chaos.judge.report.Report;
+import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.killtests.SameRecords.Content;
 import io.tidemark.chaos.time.SystemTime;
 import io.tidemark.requests.ClientFault;
@@ -42,7 +43,8 @@ public final class KillSequence implements Iterator<TestRun> {
     private @Nullable RunWithoutKill expected;
     private Secrets secrets = Secrets.UNKNOWN;
     private boolean publishesAtEnd;
-    private long deadlineNanos;
+    private long startNanos;
+    private int runsAfterTheLimit;
     private boolean isConcluded;
 
     /**
@@ -71,7 +73,7 @@ public final class KillSequence implements Iterator<TestRun> {
     void begin(RunWithoutKill first, Secrets ofCluster) {
         secrets = ofCluster;
         expected = first;
-        deadlineNanos = SystemTime.nanos() + settings.timeLimit().toNanos();
+        startNanos = SystemTime.nanos();
         List<TestRun> lacking = new ArrayList<>();
         for (ClientFault kind : new TreeSet<>(settings.faults())) {
             List<Trial> trials = first.plan.trials(kind, first.isProcess);
@@ -106,19 +108,46 @@ public final class KillSequence implements Iterator<TestRun> {
         leftOut.forEach(run -> coverage.notTried(run.name(), run.reasonToSkip()));
         if (begun.stream().noneMatch(run -> run.result().wasInjected())) {
             coverage.notShown("No fault was injected; the runs that were left out say why");
-        } else if (expected != null && !expected.notShown.isEmpty()) {
-            coverage.notShown(expected.notShown);
+        } else {
+            reasonsNotToPass().forEach(coverage::notShown);
         }
-        if (!begun.isEmpty() && settings.sameRecords().isEmpty()) {
+        if (expected != null
+                && !begun.isEmpty()
+                && settings.sameRecords().isEmpty()
+                && expected.claims.untilTheEnd().isEmpty()) {
             coverage.notChecked(
                     "what is written twice after the test has passed",
-                    "no topic is compared with the run without a kill. Name the output topics in sameRecords");
+                    "no exact assertion on a topic, such as hasValues, holds at the end of the run without a kill."
+                            + " Add one, or name the output topics in sameRecords");
         }
         return coverage.report(
                 "",
                 0,
                 0,
                 begun.stream().flatMap(run -> run.violation().stream()).toList());
+    }
+
+    private List<String> reasonsNotToPass() {
+        List<String> reasons = new ArrayList<>();
+        if (expected != null && !expected.notShown.isEmpty()) {
+            reasons.add(expected.notShown);
+        }
+        if (runsAfterTheLimit > 0) {
+            reasons.add("The time limit of " + settings.timeLimit().toSeconds() + " s has left " + runsAfterTheLimit
+                    + " of " + (begun.size() + runsAfterTheLimit)
+                    + " faults untried. Raise or remove it, or send fewer records");
+        }
+        for (ClientFault kind : new TreeSet<>(settings.faults())) {
+            List<TrialResult> results = begun.stream()
+                    .map(FaultRun::result)
+                    .filter(result -> result.label().kind() == kind)
+                    .toList();
+            if (!results.isEmpty() && results.stream().noneMatch(TrialResult::wasInjected)) {
+                reasons.add(
+                        kind.name() + " was never injected. " + results.get(0).story());
+            }
+        }
+        return reasons;
     }
 
     /** Writes the page of the runs so far, and returns their result. */
@@ -147,7 +176,9 @@ public final class KillSequence implements Iterator<TestRun> {
         if (!hasNext()) {
             throw new NoSuchElementException("All runs were returned");
         }
-        if (runs.peek() instanceof FaultRun && SystemTime.nanos() - deadlineNanos > 0) {
+        if (runs.peek() instanceof FaultRun && SystemTime.since(startNanos).compareTo(settings.timeLimit()) >= 0) {
+            runsAfterTheLimit =
+                    (int) runs.stream().filter(FaultRun.class::isInstance).count();
             List<String> names = runs.stream().map(TestRun::name).toList();
             runs.clear();
             runs.add(new Remark(

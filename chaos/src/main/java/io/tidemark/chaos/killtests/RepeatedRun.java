@@ -1,12 +1,15 @@
 package io.tidemark.chaos.killtests;
 
 import io.tidemark.Cluster;
+import io.tidemark.ExactClaims;
 import io.tidemark.chaos.engine.TrialLoop;
 import io.tidemark.chaos.engine.injection.FaultInjector;
 import io.tidemark.chaos.engine.injection.Trial;
 import io.tidemark.chaos.engine.injection.Workload;
 import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.instances.SupervisedWaits;
+import io.tidemark.chaos.engine.traffic.GroupActivity;
+import io.tidemark.chaos.engine.traffic.InstanceActivity;
 import io.tidemark.chaos.engine.traffic.Timing;
 import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.Trigger;
@@ -23,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -49,7 +53,13 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
     private final boolean areRecordsCompared;
     private final Interruption losses = new Interruption();
     private final CompletableFuture<TrialResult> ended = new CompletableFuture<>();
-    private Optional<Trigger> trigger = Optional.empty();
+    private final PassedClaims claims = new PassedClaims();
+    private volatile Optional<Trigger> trigger = Optional.empty();
+
+    /** What the instance had done when the fault met it. */
+    private volatile boolean hadPolled;
+
+    private volatile boolean hadInput;
     private boolean isFaultOver;
     private boolean isStopped;
 
@@ -102,6 +112,11 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
         }
     }
 
+    /** Checks the exact claims of the test again, after {@link #play}. */
+    void requireClaims() {
+        claims.requireStill(expected.claims.untilTheEnd());
+    }
+
     Optional<TriggeredRequest> hit() {
         return trigger.flatMap(Trigger::hit);
     }
@@ -116,18 +131,68 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
         Cluster cluster = application.cluster;
         FaultInjector injector =
                 new FaultInjector(cluster, instances, traffic, new SupervisedWaits(cluster::requireNoHalt), this);
-        trigger = Optional.of(injector.arm(trial, hit -> Deployment.inThread(() -> end(injector, hit))));
+        trigger = Optional.of(injector.arm(trial, hit -> {
+            InstanceActivity victim = traffic.of(hit.instance());
+            hadPolled = victim.group().hasPolled();
+            hadInput = victim.hasFetched();
+            Deployment.inThread(() -> end(injector, hit));
+        }));
     }
 
     @Override
     public void send() {
+        ExactClaims.of(application.cluster).listen(checkAgain -> onClaim(claims.add(checkAgain)));
         try {
             test.run();
         } catch (Throwable failure) {
             throw new TestFailure(failure);
         } finally {
+            ExactClaims.of(application.cluster).listen(null);
             losses.close();
         }
+    }
+
+    /** Lets a claim that more input will outdate wait for the restarted application. The others are checked again at the end. */
+    private void onClaim(PassedClaims.Place claim) {
+        if (trial.isKill() && expected.claims.untilMoreInput().contains(claim)) {
+            // A record can be read before the kill at the answer to its write.
+            trigger.orElseThrow().await(Timing.MOMENT);
+            if (hit().isPresent() && hadInput) {
+                awaitEnd(null);
+                awaitRest(hit().orElseThrow().instance());
+                claims.requireStill(Set.of(claim));
+            }
+        }
+    }
+
+    private boolean hasClaims() {
+        return !expected.claims.untilTheEnd().isEmpty();
+    }
+
+    /** Waits until the application has worked off what it has got again after the fault. */
+    private void awaitRest(int victim) {
+        if (!instances.running().isEmpty()
+                && expected.untilAtRest(application.cluster, traffic, () -> isReading(victim), this::hasCommittedAll)
+                                .await()
+                        == ApplicationWait.End.UNFINISHED) {
+            throw new AssertionError("the application has not gone on reading after the fault, so the assertions on"
+                    + " its records could not be checked");
+        }
+    }
+
+    /** A member may have no partition, and a job closes its clients if it finds no work. */
+    private boolean isReading(int victim) {
+        GroupActivity group = traffic.of(victim).group();
+        return (!hadPolled
+                        || group.hasPolled()
+                        || group.heartbeats() > 0
+                        || traffic.isDisconnected(victim, Timing.MOMENT))
+                && traffic.groups().areStable(instance -> false, true);
+    }
+
+    private boolean hasCommittedAll() {
+        return instances.running().stream().noneMatch(started -> traffic.hasUncommittedWork(started.instance()))
+                && expected.hasCommittedItsInput(application.cluster, traffic);
     }
 
     @Override
@@ -159,7 +224,11 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
         result = hit().isPresent()
                 ? awaitEnd(null)
                 : trial.result(false, Outcome.NOT_REACHED, "The application did not send " + request + " in this run");
-        if (isStopped && trial.isKill() && areRecordsCompared && hit().isPresent()) {
+        // The test itself may have stopped the application.
+        if (instances.running().isEmpty()
+                && trial.isKill()
+                && (areRecordsCompared || hasClaims())
+                && hit().isPresent()) {
             application.startAgain(hit().orElseThrow().instance());
             isStopped = false;
         }
@@ -168,6 +237,11 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
     @Override
     public void close(ApplicationWait.End end) {
         if (!isFaultOver) {
+            if (!claims.isEmpty()) {
+                // The run without a kill has waited as long, and the application may have sent the request meanwhile.
+                expected.untilAtRest(application.cluster, traffic, () -> true, () -> false)
+                        .awaitOr(this::isFaultDue);
+            }
             // The test may end before the application has committed. The fault can come while it stops, too.
             isStopped = hit().isEmpty();
             if (isStopped) {
@@ -175,6 +249,9 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
             }
             endFault();
             nextWait().await();
+        }
+        if (result.wasInjected() && hasClaims()) {
+            awaitRest(hit().orElseThrow().instance());
         }
         hit().filter(any -> trial.isKill()
                         && expected.mayBeView

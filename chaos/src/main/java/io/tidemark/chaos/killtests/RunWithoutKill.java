@@ -2,8 +2,10 @@ package io.tidemark.chaos.killtests;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
+import io.tidemark.ExactClaims;
 import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.instances.SupervisedWaits;
+import io.tidemark.chaos.engine.traffic.Step;
 import io.tidemark.chaos.engine.traffic.Traffic;
 import io.tidemark.chaos.engine.traffic.Trigger;
 import io.tidemark.chaos.engine.waiting.ApplicationWait;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** The first run of a test. It records the requests of the application, and the state to which the other runs are compared. */
@@ -33,6 +36,7 @@ final class RunWithoutKill implements TestRun {
     volatile boolean mayBeView;
 
     boolean isProcess;
+    PassedClaims.Terms claims = PassedClaims.Terms.NONE;
     private final KillSequence sequence;
     private SameRecords records = new SameRecords(Map.of());
     /** That of the application's groups at the end, without the groups of the test. */
@@ -58,13 +62,22 @@ final class RunWithoutKill implements TestRun {
         Traffic traffic = application.connect(settings.clientId());
         Instances instances = application.instances();
         Gateways gateways = traffic.gateways();
+        PassedClaims passed = new PassedClaims();
 
         try (gateways;
                 application) {
-            traffic.arm(new Trigger(plan, false, Trigger.Needs.NOTHING, never -> {}));
+            traffic.arm(new Trigger(recording(passed), false, Trigger.Needs.NOTHING, never -> {}));
             long startNanos = SystemTime.nanos();
-            test.run();
+            ExactClaims.of(cluster).listen(passed::add);
+            try {
+                test.run();
+            } finally {
+                ExactClaims.of(cluster).listen(null);
+            }
             duration = SystemTime.since(startNanos);
+            if (!passed.isEmpty()) {
+                untilAtRest(cluster, traffic, () -> true, () -> false).await();
+            }
             isProcess = IntStream.range(0, instances.stages()).anyMatch(instances::isProcess);
             // The test may end before the application has committed, which it then does while it stops.
             application.close();
@@ -74,9 +87,22 @@ final class RunWithoutKill implements TestRun {
         }
         requireComparedTopics(cluster.topics());
         records = recordsIn(cluster);
+        claims = passed.terms();
         progress = GroupProgress.of(cluster, traffic.groups()::commitsFor);
         sequence.begin(this, ClusterSecrets.of(cluster));
         return "";
+    }
+
+    /** Returns a match that passes each step on to the plan and the claims, and never matches. */
+    private Trigger.Match recording(PassedClaims passed) {
+        return (exchange, step, request) -> {
+            if (step.role() == Step.Role.FETCH) {
+                passed.onInput();
+            } else if (step.isOutput()) {
+                passed.onOutput();
+            }
+            return plan.test(exchange, step, request);
+        };
     }
 
     /** An application in this JVM goes on writing after its kill, wherever it does not write through its gateway. */
@@ -148,6 +174,30 @@ final class RunWithoutKill implements TestRun {
                 duration,
                 () -> !waits || isCommitted(cluster, later),
                 () -> waits ? records.lackingIn(recordsIn(cluster)) : Set.of());
+    }
+
+    ApplicationWait untilAtRest(
+            Cluster cluster, Traffic traffic, BooleanSupplier isReading, BooleanSupplier hasCommittedAll) {
+        return new RestWait(
+                new SupervisedWaits(cluster::requireNoHalt),
+                PATIENCE.plus(duration.multipliedBy(3)),
+                duration,
+                isReading,
+                hasCommittedAll,
+                traffic::fetches);
+    }
+
+    /**
+     * Returns true if commits prove that the application of a later run has finished its input so far. They prove nothing if it has a
+     * store from which it could write after them.
+     */
+    boolean hasCommittedItsInput(Cluster cluster, Traffic later) {
+        if (usesServices() || progress.stream().allMatch(group -> group.offsets() == 0)) {
+            return false;
+        }
+        List<GroupProgress> now = GroupProgress.of(cluster, later.groups()::commitsFor);
+        return (now.size() >= progress.size() && now.stream().allMatch(group -> group.lag() == 0))
+                || isCommitted(cluster, later);
     }
 
     /** Returns true if the application of a later run has committed as much as in this run. It may do so only when it is stopped. */
