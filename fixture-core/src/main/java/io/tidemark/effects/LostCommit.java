@@ -2,6 +2,7 @@ package io.tidemark.effects;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
+import io.tidemark.FixtureRequests;
 import io.tidemark.HabitControl;
 import io.tidemark.account.When;
 import io.tidemark.broker.protocol.ApiKey;
@@ -41,8 +42,10 @@ final class LostCommit implements AutoCloseable {
         this.partition = partition;
         this.offset = offset;
         this.committedOffset = group().committed().getOrDefault(partition.name(), offset + 1);
-        this.commits =
-                cluster.requests().on(ApiKey.OFFSET_COMMIT).group(groupId).intercept(this::hold);
+        this.commits = FixtureRequests.of(cluster)
+                .on(ApiKey.OFFSET_COMMIT)
+                .group(groupId)
+                .intercept(this::hold);
     }
 
     /** Returns true when a member has got the record again, and waits for the answer to its commit. */
