@@ -2,22 +2,25 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.LocalClients;
-import io.tidemark.inspection.TransactionInspection;
+import io.tidemark.inspection.CoordinatorRequests;
+import io.tidemark.inspection.LostMarkers;
+import io.tidemark.inspection.Selection;
+import io.tidemark.quiet.Backlog;
 import io.tidemark.quiet.ExtraWaits;
-import io.tidemark.quiet.FirstLag;
-import io.tidemark.quiet.GroupReading;
 import io.tidemark.quiet.HeldInput;
 import io.tidemark.quiet.InputReaders;
 import io.tidemark.quiet.Obstacle;
 import io.tidemark.quiet.ProcessingProof;
 import io.tidemark.quiet.ProofScope;
+import io.tidemark.quiet.QuietCheck;
 import io.tidemark.quiet.TestScope;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.TransactionSnapshot;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.SortedMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,7 +67,7 @@ public final class ClusterWork {
                 .held(checkedTopic);
     }
 
-    static TestScope testScope(Cluster cluster) {
+    private static TestScope testScope(Cluster cluster) {
         List<RunningTests.Test> tests = RunningTests.of(cluster).candidates();
         if (tests.size() != 1) {
             return new TestScope(Thread.currentThread(), OptionalLong.empty(), !tests.isEmpty());
@@ -73,12 +76,37 @@ public final class ClusterWork {
         return new TestScope(test.thread, OptionalLong.of(test.startNanos), test.hasCompany());
     }
 
-    /** Returns the lag of a group, also where it has never committed an offset. */
-    public static FirstLag firstLag(Cluster cluster, GroupState group) {
-        Thread testThread =
-                RunningTests.of(cluster).find().map(test -> test.thread).orElse(Thread.currentThread());
-        return FirstLag.of(
-                cluster.members(), () -> ClusterAccount.of(cluster), group, localClients(cluster), testThread);
+    /** Returns what keeps a cluster from being quiet. */
+    public static QuietCheck.Result openWork(Cluster cluster) {
+        return cluster.quietCheck().openWork(testScope(cluster));
+    }
+
+    /**
+     * Returns the lag of a group in those of its partitions whose names are accepted.
+     *
+     * @throws IllegalStateException if it is not known now
+     */
+    public static Backlog backlog(Cluster cluster, GroupState group, Predicate<String> partitions) {
+        if (group.type().equals(GroupState.SHARE)) {
+            cluster.settling().await(Selection.all());
+        } else {
+            group.committed().keySet().stream()
+                    .filter(partitions)
+                    .map(name -> name.substring(0, name.lastIndexOf('-')))
+                    .distinct()
+                    .forEach(topic -> cluster.settling().await(Selection.topic(topic)));
+        }
+        return Backlog.of(
+                cluster.members(),
+                ClusterAccount.of(cluster),
+                group,
+                partitions,
+                cluster.group(group.groupId())::lagFrom);
+    }
+
+    /** See {@link CoordinatorRequests#coordinatorEpoch}. */
+    public static OptionalInt coordinatorEpoch(Cluster cluster, String topic, String id) {
+        return CoordinatorRequests.coordinatorEpoch(cluster.members().view(), topic, id);
     }
 
     /**
@@ -107,18 +135,8 @@ public final class ClusterWork {
                 cluster.members(), () -> ClusterAccount.of(cluster), localClients(cluster), scope);
     }
 
-    /** Returns the lag of a group in the partitions in which its next consumer starts below the committed offset. */
-    public static SortedMap<String, Long> lagBehindLostCommits(Cluster cluster, GroupState group) {
-        SortedMap<String, Long> lag = new GroupReading(
-                        cluster.members(), cluster.members().view(), () -> ClusterAccount.of(cluster))
-                .nextStarts(group)
-                .orElseThrow(() -> new IllegalStateException("the coordinator of the group has just changed"));
-        lag.replaceAll((name, start) -> cluster.group(group.groupId()).lagFrom(name, start));
-        return lag;
-    }
-
     /** Returns the partitions in which a transaction is open although its coordinator will send no marker there. */
-    public static List<String> lostMarkers(Cluster cluster, TransactionSnapshot transaction) {
-        return TransactionInspection.lostMarkers(cluster.members(), transaction);
+    public static LostMarkers lostMarkers(Cluster cluster, TransactionSnapshot transaction) {
+        return LostMarkers.of(cluster.members(), transaction);
     }
 }

@@ -1,13 +1,16 @@
 package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterWork;
 import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.assertions.Verdict.Unknown;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.quiet.QuietCheck;
 import io.tidemark.state.ClientConnections;
 import io.tidemark.state.ClusterState;
 import io.tidemark.state.NodeState;
@@ -191,7 +194,7 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
      *   <li>Each group has committed the offsets of all records in the partitions that it is subscribed to, or for which
      *       it has committed an offset before. A share group has accepted or rejected them. Transaction markers, aborted
      *       records and compacted records do not count. No group is rebalancing.
-     *   <li>No transaction is open, every partition has a leader, and all records are replicated to the ISR.
+     *   <li>No transaction is open, also in the offsets of a group. Every partition has a leader, every coordinator answers, and all records are replicated to the ISR.
      *   <li>No request of a client that writes records, or changes topics or groups, is being processed.
      *   <li>Each consumer waits for new records, or has asked for more and received none. For a consumer without a group,
      *       this is all that can be checked.
@@ -217,23 +220,26 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
                 "the cluster",
                 "cluster",
                 actual,
-                () -> Optional.of(new Work(actual.unfinishedWork())),
+                () -> Optional.of(new Work(ClusterWork.openWork(actual))),
                 Absence.UNEXPLAINED,
                 seen -> null);
         Patience patience = patience();
         return check(
                 subject,
-                new Expectation<Work>(
-                                "unfinished work",
-                                "none",
-                                work -> work.items().isEmpty()
-                                        ? new Met()
-                                        : new NotYet(String.join("\n  ", work.items())))
+                new Expectation<Work>("unfinished work", "none", Work::verdict)
                         .reporting(work -> new Mismatch.Absent("")),
                 patience == null ? null : patience.every(QUIET_INTERVAL));
     }
 
-    private record Work(List<String> items) {
+    private record Work(QuietCheck.Result open) {
+        Verdict verdict() {
+            String all = String.join("\n  ", open.all());
+            if (open.work().isEmpty()) {
+                return open.unknown().isEmpty() ? new Met() : new Unknown(all);
+            }
+            return new NotYet(all);
+        }
+
         @Override
         public String toString() {
             return "Automatic commits come after auto.commit.interval.ms, in Kafka Streams after commit.interval.ms. What"

@@ -4,6 +4,7 @@ import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.assertions.Verdict.Unknown;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
 import java.util.Arrays;
@@ -125,7 +126,7 @@ record Expectation<S>(
         return new Expectation<PartitionState>(what, Long.toString(offset), state -> {
                     OptionalLong actual = seen.apply(state);
                     if (actual.isEmpty()) {
-                        return new NotYet(NO_LEADER);
+                        return new Unknown(NO_LEADER);
                     }
                     if (actual.getAsLong() == offset) {
                         return new Met();
@@ -159,7 +160,7 @@ record Expectation<S>(
         return new Expectation<>("log start offset", Long.toString(offset), state -> {
             OptionalLong actual = state.logStartOffset();
             if (actual.isEmpty()) {
-                return new NotYet(NO_LEADER);
+                return new Unknown(NO_LEADER);
             }
             if (actual.getAsLong() == offset) {
                 return new Met();
@@ -178,7 +179,7 @@ record Expectation<S>(
                     }
                     OptionalLong actual = state.logEndOffset(brokerId);
                     if (actual.isEmpty()) {
-                        return new NotYet("unknown: " + replica);
+                        return new Unknown("unknown: " + replica);
                     }
                     // Never fails early when the offset is too high: a replica may still truncate records that were not
                     // committed.

@@ -2,18 +2,14 @@ package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
 import io.tidemark.GroupHandle;
-import io.tidemark.TopicHandle;
 import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.GroupLag.Lag;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.backend.Capability;
-import io.tidemark.broker.coordinator.CoordinatorPartition;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.state.GroupState;
-import io.tidemark.state.PartitionState;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.StreamsGroupState;
 import java.util.Arrays;
@@ -22,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -116,12 +113,12 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
 
     /**
      * Verifies that the group has no committed offset for a partition. Passes until the first commit. If the partition does not
-     * exist, it passes with a warning that names a similar topic, because the test may create it later.
+     * exist, the test may still create it. If it never does, the test fails at its end.
      */
     public GroupAssert hasNotCommitted(String topic, int partition) {
         String name = topic + "-" + partition;
         isNotNull();
-        MissingPartition.report(actual.cluster(), "hasNotCommitted", topic, partition);
+        MissingPartition.suspect("hasNotCommitted", actual.cluster().partition(topic, partition));
         return check(
                 "committed offset of " + name,
                 "none",
@@ -157,18 +154,8 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
 
     private Presence presence() {
         Optional<GroupState> group = actual.snapshotIfPresent();
-        TopicHandle offsets = actual.cluster().topic(InternalTopics.CONSUMER_OFFSETS);
-        if (group.isEmpty() && offsets.exists()) {
-            List<PartitionState> all = offsets.snapshot();
-            PartitionState stored = all.get(CoordinatorPartition.of(actual.groupId(), all.size()));
-            if (stored.highWatermark().isEmpty()
-                    || stored.replicas().stream()
-                            .anyMatch(replica ->
-                                    replica.log() != null && replica.log().loading())) {
-                throw new IllegalStateException("its coordinator is down or still loading.\n" + stored);
-            }
-            // The coordinator may have become ready just now.
-            group = actual.snapshotIfPresent();
+        if (group.isEmpty() && Absence.ofGroup(actual).mayExist().getAsBoolean()) {
+            throw new IllegalStateException("its coordinator is down or still loading");
         }
         return new Presence(group);
     }
@@ -205,53 +192,39 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
     }
 
     /**
-     * Verifies the number of records that the group still has to read, summed over all partitions for which it has
-     * committed an offset. With three records and a committed offset of 1, {@code hasLag(2)} passes and
-     * {@code hasLag(0)} fails. For a share group, verifies the number of records that it has not finished. {@code hasLag(0)} is
-     * {@link #hasNoLag()}.
+     * Verifies the number of records that the group still has to read, summed over its partitions. With three records and a
+     * committed offset of 1, {@code hasLag(2)} passes and {@code hasLag(0)} fails. For a share group, verifies the number of records
+     * that it has not finished. {@link #hasNoLag()} says which records count.
      *
      * @see GroupHandle#lag()
      */
     public GroupAssert hasLag(long records) {
-        return records == 0 ? hasNoLag() : checkLag("lag", records, Lag::sum);
+        return checkLag("lag", records, name -> true, Lag::sum);
     }
 
     /**
      * Verifies the number of records of one partition that the group still has to read. With three records and a
      * committed offset of 1, {@code hasLag("orders", 0, 2)} passes and {@code hasLag("orders", 0, 0)} fails. Always
-     * fails if the group has not committed an offset for the partition.
+     * fails if the group does not read the partition.
      */
     public GroupAssert hasLag(String topic, int partition, long records) {
         String name = topic + "-" + partition;
-        return checkLag("lag in " + name, records, lag -> lag.by().getOrDefault(name, -1L));
+        return checkLag("lag in " + name, records, name::equals, lag -> lag.by().getOrDefault(name, -1L));
     }
 
     /**
-     * Verifies that the group has no more records to read. A partition with a committed offset counts from there, or from
-     * where the next consumer goes back to if a truncation has removed the records that the commit stands for. A commit
-     * beyond the log end without a leader epoch counts from the log start, unless a member has the partition or the group was seen
-     * to use {@code auto.offset.reset=latest}.
+     * Verifies that the group has no more records to read, in the partitions that it is subscribed to, has fetched or has committed
+     * in. It fails after a consumer has polled a record, and passes after its commit.
      *
-     * <p>In a partition without one, a record counts until its consumer has got it and has polled again. So this fails for a group
-     * that has joined and hangs. It passes with a warning for one that reads everything and does not commit; {@link #hasCommitted}
-     * demands the commit. Only the next fetch shows that poll, so this waits for it even without {@code eventually()}, for at most
-     * {@code fetch.max.wait.ms} and two seconds. A running cluster shows no fetches, so there such a partition causes only the warning.
-     * A consumer of the fixture that commits automatically needs no further poll, if the test's thread polls it.
+     * <ul>
+     *   <li>A partition counts from its committed offset. Without one, all its records count, also with
+     *       {@code auto.offset.reset=latest}.
+     *   <li>If a truncation has removed records that the commit stands for, it counts from where the consumer goes back to.
+     *   <li>The lag is unknown while one of these partitions has no leader, or the group has no coordinator. That never passes.
+     * </ul>
      */
     public GroupAssert hasNoLag() {
-        isNotNull();
-        GroupLag lag = new GroupLag(actual);
-        Expectation<Lag> none = GroupLag.is("lag", 0, Lag::sum);
-        Patience patience = patience();
-        if (!(patience instanceof Eventually)) {
-            check(lag.committed(), none, null);
-            check(lag.whole(), none, lag.untilNextFetch());
-        }
-        if (patience != null) {
-            check(lag.whole(), none, patience);
-        }
-        lag.warnOfMissingCommits();
-        return this;
+        return hasLag(0);
     }
 
     /**
@@ -356,9 +329,9 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
         }
     }
 
-    private GroupAssert checkLag(String what, long records, ToLongFunction<Lag> lagOf) {
+    private GroupAssert checkLag(String what, long records, Predicate<String> partitions, ToLongFunction<Lag> lagOf) {
         isNotNull();
-        return check(new GroupLag(actual).committed(), GroupLag.is(what, records, lagOf));
+        return check(GroupLag.of(actual, partitions), GroupLag.is(what, records, lagOf));
     }
 
     private record Generation(GroupState state, OptionalInt number) {

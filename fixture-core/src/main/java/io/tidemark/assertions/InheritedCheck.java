@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.assertions.Verdict.Unknown;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,10 @@ final class InheritedCheck {
             if (failure == null) {
                 return new Met();
             }
-            return wasClosed ? new Never("false", "the cluster is closed") : new NotYet("false");
+            if (wasClosed) {
+                return new Never("false", "the cluster is closed");
+            }
+            return UnknownState.explains(failure) ? new Unknown("unknown") : new NotYet("false");
         }
 
         @Override

@@ -1,31 +1,46 @@
 package io.tidemark.assertions;
 
-import io.tidemark.Cluster;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.tidemark.PartitionHandle;
+import io.tidemark.TestMistakes;
+import io.tidemark.errors.Mistake;
+import io.tidemark.state.TimelineEvent.Kind;
+import java.util.Optional;
 
-/** Reports that an assertion is about a partition that does not exist, so that it cannot fail. */
+/** Fails a test whose assertion is about a partition that never exists, so that it cannot fail. */
 final class MissingPartition {
-    private static final Logger LOG = LoggerFactory.getLogger(MissingPartition.class);
-
     private MissingPartition() {}
 
-    /** Only warns, because a test may create the topic later: {@code orders-se} beside {@code orders-es} is no mistake. */
-    static void report(Cluster cluster, String assertion, String topic, int partition) {
-        try {
-            if (cluster.topic(topic).exists()
-                    && partition < cluster.topic(topic).partitions().size()) {
-                return;
-            }
-        } catch (IllegalStateException | IllegalArgumentException e) {
-            // No node answers, which the assertion itself reports.
-            return;
+    /** Decides at the end of the test, which may create the topic later: {@code orders-se} beside {@code orders-es} is no mistake. */
+    static void suspect(String assertion, PartitionHandle partition) {
+        if (isMissing(partition)) {
+            TestMistakes.of(partition.cluster()).suspect(() -> mistakeOf(assertion, partition));
         }
-        LOG.warn(
-                "{} checks {}-{}, which does not exist{}",
+    }
+
+    private static Optional<Mistake> mistakeOf(String assertion, PartitionHandle partition) {
+        if (!isMissing(partition) || hasExisted(partition)) {
+            return Optional.empty();
+        }
+        return Optional.of(new Mistake(
                 assertion,
-                topic,
-                partition,
-                Absence.ofPartition(cluster.partition(topic, partition)).hint());
+                "has checked nothing, because " + partition
+                        + " has never existed. Correct its name, or create the topic"
+                        + Absence.ofPartition(partition).hint()));
+    }
+
+    /** Returns false if no node answers, which says nothing about the name. */
+    private static boolean isMissing(PartitionHandle partition) {
+        try {
+            return partition.snapshotIfPresent().isEmpty();
+        } catch (IllegalStateException e) {
+            return false;
+        }
+    }
+
+    /** A test may check that the offsets of a deleted topic are gone. */
+    private static boolean hasExisted(PartitionHandle partition) {
+        return partition.cluster().timeline().stream()
+                .anyMatch(
+                        event -> event.kind() == Kind.LEADER && event.subject().equals(partition.toString()));
     }
 }

@@ -84,12 +84,12 @@ public abstract class RepeatingAssert<A extends RepeatingAssert<A, T>, T> extend
 
     @Override
     protected A satisfiesForProxy(Consumer<? super T>[] assertions) {
-        return verify(() -> super.satisfiesForProxy(assertions));
+        return verify(() -> UnknownState.<T>keepThrough(assertions, all -> super.satisfiesForProxy(all)));
     }
 
     @Override
     protected A satisfiesAnyOfForProxy(Consumer<? super T>[] assertions) {
-        return verify(() -> super.satisfiesAnyOfForProxy(assertions));
+        return verify(() -> UnknownState.<T>keepThrough(assertions, all -> super.satisfiesAnyOfForProxy(all)));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.tidemark.GroupHandle;
 import io.tidemark.PartitionHandle;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.assertions.Verdict.Unknown;
 import io.tidemark.state.PartitionState;
 import io.tidemark.timeline.Period;
 import java.util.List;
@@ -122,7 +123,17 @@ record Subject<S>(
             // cluster is closed.
             return cluster.isClosed()
                     ? closed(before)
-                    : new Look<>(new NotYet(UNKNOWN + ": " + e.getMessage()), before);
+                    : new Look<>(new Unknown(UNKNOWN + ": " + e.getMessage()), before);
+        }
+    }
+
+    /** Returns true if a verdict says nothing about the state, because that could not be seen. */
+    boolean isUnknown(Verdict verdict) {
+        try {
+            return verdict instanceof Unknown
+                    || (verdict.equals(absent()) && absence.mayExist().getAsBoolean());
+        } catch (IllegalStateException | IllegalArgumentException e) {
+            return !cluster.isClosed();
         }
     }
 
@@ -137,6 +148,9 @@ record Subject<S>(
     String shown(Verdict verdict) {
         if (verdict instanceof Never never) {
             return never.actual() + " (" + never.reason() + ")";
+        }
+        if (verdict instanceof Unknown unknown) {
+            return unknown.actual();
         }
         return ((NotYet) verdict).actual() + (verdict.equals(absent()) ? absence.hint() : "");
     }
@@ -156,6 +170,6 @@ record Subject<S>(
         if (verdict instanceof Verdict.Met) {
             return null;
         }
-        return new UnmetExpectation(name, expectation, shown(verdict), null, once.state());
+        return new UnmetExpectation(name, expectation, "to be", shown(verdict), null, once.state(), isUnknown(verdict));
     }
 }

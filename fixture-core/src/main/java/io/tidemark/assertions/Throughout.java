@@ -16,30 +16,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks that an expectation is met now and stays met for a time. It looks repeatedly, and then also judges the states
  * between its looks, as far as the logs of the cluster have them.
+ *
+ * @param maxUnknown how long one look waits for a state that cannot be seen
  */
-record Throughout(Duration time, Duration pollInterval) implements Patience {
+record Throughout(Duration time, Duration pollInterval, Duration maxUnknown) implements Patience {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     Throughout(Duration time) {
-        this(time, POLL_INTERVAL);
+        this(time, POLL_INTERVAL, WaitingAssert.PATIENCE);
     }
 
     @Override
     public Throughout every(Duration interval) {
-        return new Throughout(time, interval);
+        return new Throughout(time, interval, maxUnknown);
     }
 
     @Override
     public <S> @Nullable UnmetExpectation await(Subject<S> subject, Expectation<S> expectation) {
         // This look waits for what earlier calls have left under way, which is no change within the time.
-        Look<S> start = subject.judgedBy(expectation, null);
+        Look<S> start = known(subject, expectation, null);
         if (!(start.verdict() instanceof Met)) {
             return unmet(
                     subject, expectation, start, "from the start. To wait until it holds, use eventually() first.");
         }
         Supplier<Period> sinceStart = ClusterAccount.periodFromNow(subject.cluster());
         long startNanos = System.nanoTime();
-        Supplier<Look<S>> look = () -> subject.judgedBy(expectation, start.state());
+        Supplier<Look<S>> look = () -> known(subject, expectation, start.state());
         Look<S> first = look.get();
         Look<S> last = first;
         if (first.verdict() instanceof Met) {
@@ -76,9 +78,17 @@ record Throughout(Duration time, Duration pollInterval) implements Patience {
                 .orElse(null);
     }
 
+    /** Returns the first look that sees the state, or the last one that does not. */
+    private <S> Look<S> known(Subject<S> subject, Expectation<S> expectation, @Nullable S before) {
+        return Wait.upTo(maxUnknown, expectation.what() + " of " + subject.name())
+                .every(pollInterval)
+                .failingOn(() -> subject.cluster().requireNoHalt())
+                .until(() -> subject.judgedBy(expectation, before), look -> !subject.isUnknown(look.verdict()));
+    }
+
     private static <S> UnmetExpectation unmet(
             Subject<S> subject, Expectation<S> expectation, Look<S> look, String when) {
         return new UnmetExpectation(
-                subject.name(), expectation, "to stay", subject.shown(look.verdict()), when, look.state());
+                subject.name(), expectation, "to stay", subject.shown(look.verdict()), when, look.state(), false);
     }
 }

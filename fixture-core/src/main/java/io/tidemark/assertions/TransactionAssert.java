@@ -7,7 +7,9 @@ import io.tidemark.TransactionHandle;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.assertions.Verdict.Unknown;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.inspection.LostMarkers;
 import io.tidemark.state.TransactionSnapshot;
 import java.time.Duration;
 import java.util.Arrays;
@@ -121,7 +123,7 @@ public final class TransactionAssert extends WaitingAssert<TransactionAssert, Tr
 
     /**
      * Verifies that the transaction is not {@linkplain #isHanging() hanging}: none is open, or the producer can still
-     * end it.
+     * end it. That is unknown, and does not pass, while a partition that the producer has written to has no leader.
      */
     public TransactionAssert isNotHanging() {
         return check(hanging("not hanging", false));
@@ -129,16 +131,20 @@ public final class TransactionAssert extends WaitingAssert<TransactionAssert, Tr
 
     private Expectation<TransactionSnapshot> hanging(String expected, boolean wanted) {
         return new Expectation<>("progress", expected, seen -> {
-            boolean hangs = seen.isHanging(actual.cluster().clock().now());
-            List<String> lost = hangs ? List.of() : ClusterWork.lostMarkers(actual.cluster(), seen);
-            if (!lost.isEmpty()) {
+            if (seen.isHanging(actual.cluster().clock().now())) {
+                return wanted ? new Met() : new NotYet("hanging, " + seen.state());
+            }
+            LostMarkers markers = ClusterWork.lostMarkers(actual.cluster(), seen);
+            if (!markers.lost().isEmpty()) {
                 return wanted
                         ? new Met()
-                        : new NotYet("hanging, " + seen.state() + ", but still open without a marker in " + lost);
+                        : new NotYet(
+                                "hanging, " + seen.state() + ", but still open without a marker in " + markers.lost());
             }
-            return hangs == wanted
-                    ? new Met()
-                    : new NotYet(hangs ? "hanging, " + seen.state() : "not hanging, " + seen.state());
+            if (!markers.unknown().isEmpty()) {
+                return new Unknown("unknown, as no leader tells whether it is still open in " + markers.unknown());
+            }
+            return wanted ? new NotYet("not hanging, " + seen.state()) : new Met();
         });
     }
 

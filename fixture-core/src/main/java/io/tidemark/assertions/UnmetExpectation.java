@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param actual the last value that was seen
  * @param ending why the wait ended; null if there was no wait
  * @param state the last state that was seen; null if there was none
+ * @param isUnknown true if a single look could not see the state
  */
 record UnmetExpectation(
         String name,
@@ -22,10 +23,11 @@ record UnmetExpectation(
         String relation,
         String actual,
         @Nullable String ending,
-        @Nullable Object state) {
+        @Nullable Object state,
+        boolean isUnknown) {
     UnmetExpectation(
             String name, Expectation<?> expectation, String actual, @Nullable String ending, @Nullable Object state) {
-        this(name, expectation, ending == null ? "to be" : "eventually to be", actual, ending, state);
+        this(name, expectation, ending == null ? "to be" : "eventually to be", actual, ending, state, false);
     }
 
     String message() {

@@ -16,6 +16,13 @@ sealed interface Verdict {
     record NotYet(String actual) implements Verdict {}
 
     /**
+     * The state cannot be seen at the moment, for example while a leader or a coordinator moves. It never passes.
+     *
+     * @param actual says why it is unknown
+     */
+    record Unknown(String actual) implements Verdict {}
+
+    /**
      * The expectation is not met and never will be.
      *
      * @param actual the value that was seen

@@ -69,7 +69,8 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
 
     /**
      * Makes each of the following assertions check that it holds now, and stays true for a time. It fails as soon as it
-     * is seen to be false, or if the value cannot be seen, for example because a partition has no leader.
+     * is seen to be false. It waits through a moment in which the value cannot be seen, for example while a coordinator moves, and
+     * fails if that lasts for 20 seconds.
      *
      * <pre>{@code
      * assertThat(cluster.partition("orders", 0)).throughout(Duration.ofSeconds(1)).hasLastStableOffset(0);
@@ -156,6 +157,9 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
                             ? shown
                             : shown
                                     + "\nSecrets were compared, and are hidden here. The difference may be in one of them.");
+            if (unmet.isUnknown()) {
+                error.addSuppressed(new UnknownState());
+            }
             @SuppressWarnings("unchecked") // The subject has read it.
             S state = (S) unmet.state();
             @SuppressWarnings("unchecked") // It was made from the given one.

@@ -14,6 +14,7 @@ import io.tidemark.broker.protocol.message.ApiVersionsResponse;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.node.ClusterNodes;
+import io.tidemark.node.ClusterView;
 import io.tidemark.node.Node;
 import io.tidemark.node.Outcome;
 import io.tidemark.node.RepeatedCall;
@@ -23,6 +24,7 @@ import io.tidemark.state.NodeState;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,23 @@ public final class CoordinatorRequests {
         Partition partition =
                 image.partition(CoordinatorPartition.of(id, image.partitions().size()));
         return partition == null || !partition.hasLeader() ? -1 : partition.leader();
+    }
+
+    /**
+     * Returns the leader epoch of the partition that stores an id, if its leader is ready. It is -1 if there is no such topic yet.
+     *
+     * @param topic the internal topic whose partition leaders are the coordinators
+     */
+    public static OptionalInt coordinatorEpoch(ClusterView view, String topic, String id) {
+        if (view.metadata() == null) {
+            return OptionalInt.empty();
+        }
+        return Selection.storing(topic, id).in(view).stream()
+                .map(stored -> view.hasLeaderInOffice(topic, stored.partition())
+                        ? OptionalInt.of(stored.leaderEpoch())
+                        : OptionalInt.empty())
+                .findFirst()
+                .orElse(OptionalInt.of(-1));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.tidemark.inspection;
 
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.message.ConsumerGroupDescribeRequest;
 import io.tidemark.broker.protocol.message.ConsumerGroupDescribeResponse;
@@ -24,10 +25,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,27 +41,59 @@ public final class GroupSurvey {
     private final Node broker;
     private final List<SubscribedGroup> found = new ArrayList<>();
 
+    private boolean isComplete = true;
+
+    /**
+     * The groups that running brokers coordinate.
+     *
+     * @param incomplete the brokers that have not told all of theirs, for example because they are loading some
+     */
+    public record Result(List<SubscribedGroup> groups, List<Node> incomplete) {}
+
     private GroupSurvey(ClusterNodes nodes, Node broker) {
         this.nodes = nodes;
         this.broker = broker;
     }
 
-    /** Returns all groups that running brokers coordinate. */
+    /** Returns the groups that running brokers tell now. */
     public static List<SubscribedGroup> of(ClusterNodes nodes) {
-        return nodes.brokers().stream()
-                .flatMap(broker -> new GroupSurvey(nodes, broker).read().stream())
-                .toList();
+        return all(nodes).groups();
     }
 
-    private List<SubscribedGroup> read() {
-        ListGroupsResponse listed = ask(new ListGroupsRequest(), ListGroupsResponse.class);
-        if (listed == null || listed.groups().isEmpty()) {
-            return found;
+    public static Result all(ClusterNodes nodes) {
+        Result result = new Result(new ArrayList<>(), new ArrayList<>());
+        for (Node broker : nodes.brokers()) {
+            GroupSurvey survey = new GroupSurvey(nodes, broker);
+            survey.list();
+            result.groups().addAll(survey.found);
+            if (!survey.isComplete) {
+                result.incomplete().add(broker);
+            }
         }
-        Map<String, List<String>> byType = listed.groups().stream()
+        return result;
+    }
+
+    /** Returns a group with its subscriptions; empty if its coordinator no longer answers for it. */
+    public static Optional<SubscribedGroup> of(ClusterNodes nodes, GroupState group) {
+        GroupSurvey survey = new GroupSurvey(nodes, nodes.broker(group.coordinator()));
+        survey.describe(Map.of(group.type(), List.of(group.groupId())));
+        return survey.found.stream().findFirst();
+    }
+
+    private void list() {
+        ListGroupsResponse listed = ask(new ListGroupsRequest(), ListGroupsResponse.class);
+        if (listed == null) {
+            return;
+        }
+        describe(listed.groups().stream()
                 .collect(Collectors.groupingBy(
                         group -> group.groupType().toLowerCase(Locale.ROOT),
-                        Collectors.mapping(ListedGroup::groupId, Collectors.toList())));
+                        Collectors.mapping(ListedGroup::groupId, Collectors.toList()))));
+        isComplete = listed.errorCode() == ErrorCode.NONE.code()
+                && found.size() == listed.groups().size();
+    }
+
+    private void describe(Map<String, List<String>> byType) {
         List<String> consumers = byType.getOrDefault(GroupState.CONSUMER, List.of());
         List<String> classic = byType.getOrDefault(GroupState.CLASSIC, List.of());
         Map<String, SortedMap<String, Long>> offsets =
@@ -73,7 +105,6 @@ public final class GroupSurvey {
                 ids.forEach(this::addOther);
             }
         });
-        return found;
     }
 
     private Map<String, SortedMap<String, Long>> offsets(List<String> groupIds) {
@@ -89,7 +120,9 @@ public final class GroupSurvey {
                                         .toList()),
                         OffsetFetchResponse.class);
         if (response != null) {
-            response.groups().forEach(group -> offsets.put(group.groupId(), GroupInspection.committed(group)));
+            response.groups().stream()
+                    .filter(group -> group.errorCode() == ErrorCode.NONE.code())
+                    .forEach(group -> offsets.put(group.groupId(), GroupInspection.committed(group)));
         }
         return offsets;
     }
@@ -104,6 +137,7 @@ public final class GroupSurvey {
                             description,
                             group.groupId(),
                             offsets,
+                            true,
                             group.members().stream()
                                     .flatMap(member -> member.subscribedTopicNames().stream())
                                     .collect(Collectors.toSet()))));
@@ -119,6 +153,7 @@ public final class GroupSurvey {
                             description,
                             group.groupId(),
                             offsets,
+                            group.protocolType().equals(CONSUMER),
                             group.protocolType().equals(CONSUMER)
                                     ? group.members().stream()
                                             .flatMap(member -> subscribed(member.memberMetadata()).stream())
@@ -131,23 +166,33 @@ public final class GroupSurvey {
             GroupDescription description,
             String groupId,
             Map<String, SortedMap<String, Long>> offsets,
+            boolean subscribes,
             Set<String> topics) {
-        SortedMap<String, Long> committed = offsets.getOrDefault(groupId, new TreeMap<>());
-        found.add(new SubscribedGroup(description.with(groupId, broker.id(), committed), topics));
+        SortedMap<String, Long> committed = offsets.get(groupId);
+        if (committed != null) {
+            found.add(new SubscribedGroup(description.with(groupId, broker.id(), committed), topics, subscribes));
+        }
     }
 
     /** Adds a share or streams group, for which the coordinator is asked alone. */
     private void addOther(String groupId) {
-        GroupInspection.of(nodes, groupId).ifPresent(state -> {
-            Set<String> topics = new TreeSet<>();
-            if (state.type().equals(GroupState.STREAMS)) {
-                StreamsGroupInspection.state(broker, groupId).stream()
-                        .flatMap(streams -> streams.subtopologies().stream())
-                        .flatMap(GroupSurvey::sources)
-                        .forEach(topics::add);
-            }
-            found.add(new SubscribedGroup(state, topics));
-        });
+        GroupInspection.of(nodes, groupId).ifPresent(state -> topicsOf(state)
+                .ifPresent(topics -> found.add(
+                        new SubscribedGroup(state, topics, !state.type().equals(GroupState.CLASSIC)))));
+    }
+
+    private Optional<Set<String>> topicsOf(GroupState group) {
+        Node coordinator = nodes.broker(group.coordinator());
+        return switch (group.type()) {
+            case GroupState.STREAMS ->
+                StreamsGroupInspection.state(coordinator, group.groupId())
+                        .map(streams -> streams.subtopologies().stream()
+                                .flatMap(GroupSurvey::sources)
+                                .collect(Collectors.toSet()));
+            case GroupState.SHARE -> ShareGroupInspection.subscriptions(coordinator, group.groupId());
+            // A release of Apache Kafka before 3.8 does not list the types of its groups.
+            default -> of(nodes, group).map(SubscribedGroup::topics);
+        };
     }
 
     private static Stream<String> sources(Subtopology part) {

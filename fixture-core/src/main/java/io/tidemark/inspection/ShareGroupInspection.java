@@ -31,9 +31,11 @@ import io.tidemark.state.SharePartitionState.RecordState;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the state of share groups: the members from their coordinator, the deliveries from the partition leaders. */
 public final class ShareGroupInspection {
@@ -55,7 +57,7 @@ public final class ShareGroupInspection {
                 .ifPresent(found -> found.forEach(each -> deliveries.put(each.partition(), each))));
     }
 
-    static Optional<GroupDescription> describe(Node broker, String groupId) {
+    private static Optional<DescribedGroup> ask(Node broker, String groupId) {
         if (!CoordinatorRequests.serves(broker, ApiKey.SHARE_GROUP_DESCRIBE, TIMEOUT_MS)) {
             return Optional.empty();
         }
@@ -64,8 +66,23 @@ public final class ShareGroupInspection {
                 new ShareGroupDescribeRequest().setGroupIds(List.of(groupId)),
                 ShareGroupDescribeResponse.class,
                 TIMEOUT_MS);
-        DescribedGroup described = response == null ? null : response.groups().get(0);
-        if (described == null || described.errorCode() != ErrorCode.NONE.code()) {
+        return response == null
+                ? Optional.empty()
+                : response.groups().stream()
+                        .filter(group -> group.errorCode() == ErrorCode.NONE.code())
+                        .findFirst();
+    }
+
+    /** Returns the topics that the members of a group have subscribed to; empty if the broker does not answer for it. */
+    static Optional<Set<String>> subscriptions(Node broker, String groupId) {
+        return ask(broker, groupId).map(group -> group.members().stream()
+                .flatMap(member -> member.subscribedTopicNames().stream())
+                .collect(Collectors.toSet()));
+    }
+
+    static Optional<GroupDescription> describe(Node broker, String groupId) {
+        DescribedGroup described = ask(broker, groupId).orElse(null);
+        if (described == null) {
             return Optional.empty();
         }
         List<Member> members = described.members().stream()
@@ -99,8 +116,27 @@ public final class ShareGroupInspection {
 
     /** Returns the deliveries of every partition that a share group reads, by the partition's name. */
     public static SortedMap<String, SharePartitionState> partitions(ClusterNodes nodes, GroupState group) {
-        SortedMap<String, SharePartitionState> partitions = new TreeMap<>();
-        DescribeShareGroupOffsetsResponse response = CoordinatorRequests.ask(
+        DescribeShareGroupOffsetsResponse response = offsets(nodes, group);
+        return response == null ? new TreeMap<>() : new ShareGroupInspection(nodes, group).partitions(response);
+    }
+
+    /** Returns the same as {@link #partitions}, or nothing if a coordinator does not answer for the group or for a partition. */
+    public static Optional<SortedMap<String, SharePartitionState>> partitionsIfKnown(
+            ClusterNodes nodes, GroupState group) {
+        DescribeShareGroupOffsetsResponse response = offsets(nodes, group);
+        boolean isKnown = response != null
+                && response.groups().stream()
+                        .allMatch(found -> found.errorCode() == ErrorCode.NONE.code()
+                                && found.topics().stream()
+                                        .flatMap(topic -> topic.partitions().stream())
+                                        .allMatch(partition -> partition.errorCode() == ErrorCode.NONE.code()));
+        return Optional.ofNullable(response)
+                .filter(any -> isKnown)
+                .map(new ShareGroupInspection(nodes, group)::partitions);
+    }
+
+    private static @Nullable DescribeShareGroupOffsetsResponse offsets(ClusterNodes nodes, GroupState group) {
+        return CoordinatorRequests.ask(
                 nodes.broker(group.coordinator()),
                 new DescribeShareGroupOffsetsRequest()
                         .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
@@ -108,14 +144,15 @@ public final class ShareGroupInspection {
                                 .setTopics(null))),
                 DescribeShareGroupOffsetsResponse.class,
                 TIMEOUT_MS);
-        if (response != null) {
-            ShareGroupInspection inspection = new ShareGroupInspection(nodes, group);
-            response.groups().forEach(found -> found.topics()
-                    .forEach(topic -> topic.partitions().forEach(partition -> {
-                        SharePartitionState state = inspection.partition(topic, partition);
-                        partitions.put(state.partition(), state);
-                    })));
-        }
+    }
+
+    private SortedMap<String, SharePartitionState> partitions(DescribeShareGroupOffsetsResponse response) {
+        SortedMap<String, SharePartitionState> partitions = new TreeMap<>();
+        response.groups().forEach(found -> found.topics()
+                .forEach(topic -> topic.partitions().forEach(partition -> {
+                    SharePartitionState state = partition(topic, partition);
+                    partitions.put(state.partition(), state);
+                })));
         return partitions;
     }
 

@@ -11,9 +11,14 @@ import java.util.TreeSet;
  *
  * @param state the state of the group
  * @param topics the names of the topics, without those that a member selects by a regular expression on the coordinator
+ * @param subscribes false if its consumers have only assigned partitions to themselves, or if its members are no consumers
  */
-public record SubscribedGroup(GroupState state, Set<String> topics) {
+public record SubscribedGroup(GroupState state, Set<String> topics, boolean subscribes) {
     public SubscribedGroup {
         topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
+    }
+
+    public SubscribedGroup with(Set<String> otherTopics) {
+        return new SubscribedGroup(state, otherTopics, subscribes);
     }
 }

@@ -14,7 +14,6 @@ import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.Node;
-import io.tidemark.state.PartitionState;
 import io.tidemark.state.ProducerState;
 import io.tidemark.state.TransactionSnapshot;
 import java.time.Duration;
@@ -72,19 +71,22 @@ public final class TransactionInspection {
 
     /**
      * Returns the transactions that are open or whose outcome is not written to all partitions yet: the state, as Kafka
-     * names it, by transactional id.
+     * names it, by transactional id. Empty if a coordinator is still loading.
      */
-    public static SortedMap<String, String> unfinished(ClusterNodes nodes) {
+    public static Optional<SortedMap<String, String>> unfinished(ClusterNodes nodes) {
         SortedMap<String, String> states = new TreeMap<>();
         for (Node broker : nodes.brokers()) {
             ListTransactionsResponse listed = ask(
                     broker, new ListTransactionsRequest().setStateFilters(UNFINISHED), ListTransactionsResponse.class);
             if (listed != null) {
+                if (listed.errorCode() != ErrorCode.NONE.code()) {
+                    return Optional.empty();
+                }
                 listed.transactionStates()
                         .forEach(found -> states.put(found.transactionalId(), found.transactionState()));
             }
         }
-        return states;
+        return Optional.of(states);
     }
 
     /** Returns the transactions whose markers a broker is writing. */
@@ -182,37 +184,6 @@ public final class TransactionInspection {
         List<ProducerState> after = open(nodes, partition, leader);
         orphans.retainAll(after);
         return Optional.of(orphans);
-    }
-
-    /**
-     * Returns the partitions whose leaders have a transaction of this producer open that its coordinator does not count among
-     * its partitions, for example because a truncation has removed the marker. As in {@link #hanging}, the leader is asked
-     * before and after the coordinator.
-     *
-     * @throws IllegalStateException if such a transaction is open and the coordinator does not answer
-     */
-    public static List<String> lostMarkers(ClusterNodes nodes, TransactionSnapshot transaction) {
-        List<String> lost = new ArrayList<>();
-        for (PartitionState state : nodes.view().partitions()) {
-            int leader = state.leader().orElse(-1);
-            if (state.lastStableOffset().isEmpty()
-                    || state.lastStableOffset().equals(state.logEndOffset(leader))
-                    || transaction.partitions().contains(state.name())) {
-                continue;
-            }
-            TopicPartition partition = new TopicPartition(state.topic(), state.partition());
-            for (ProducerState producer : open(nodes, partition, leader)) {
-                if (producer.producerId() == transaction.producerId()
-                        && !of(nodes, transaction.transactionalId())
-                                .orElseThrow(() -> new IllegalStateException("no coordinator answers"))
-                                .partitions()
-                                .contains(state.name())
-                        && open(nodes, partition, leader).contains(producer)) {
-                    lost.add(state.name());
-                }
-            }
-        }
-        return lost;
     }
 
     static List<ProducerState> open(ClusterNodes nodes, TopicPartition partition, int leader) {

@@ -2,7 +2,6 @@ package io.tidemark.quiet;
 
 import io.tidemark.account.Account;
 import io.tidemark.broker.types.TopicPartition;
-import io.tidemark.inspection.GroupSurvey;
 import io.tidemark.inspection.LostCommits;
 import io.tidemark.inspection.PartitionInspection;
 import io.tidemark.inspection.ShareGroupInspection;
@@ -14,7 +13,6 @@ import io.tidemark.state.GroupState.Member;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.TransactionOutcome;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -29,14 +27,14 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Compares what the groups have committed with the logs of the partitions. */
-public final class GroupReading {
+final class GroupReading {
     private final ClusterNodes nodes;
     private final ClusterView view;
     private final Supplier<Account> accounts;
     private final Map<String, PartitionState> partitions;
 
     /** @param view the logs; the groups are read later, so a record that a group has finished is in the logs */
-    public GroupReading(ClusterNodes nodes, ClusterView view, Supplier<Account> accounts) {
+    GroupReading(ClusterNodes nodes, ClusterView view, Supplier<Account> accounts) {
         this.accounts = accounts;
         this.nodes = nodes;
         this.view = view;
@@ -44,11 +42,10 @@ public final class GroupReading {
                 view.partitions().stream().collect(Collectors.toMap(PartitionState::name, Function.identity()));
     }
 
-    /** Returns all groups that the brokers know. */
-    List<GroupWork> groups() {
-        return GroupSurvey.of(nodes).stream()
-                .map(group -> workOf(group, Map.of(), false))
-                .toList();
+    /** Returns what a group has not finished. A partition without an offset counts from its first record. */
+    GroupWork workOf(GroupInput input) {
+        return workOf(
+                input.group(), input.fetched().stream().collect(Collectors.toMap(name -> name, name -> 0L)), false);
     }
 
     /**
@@ -88,9 +85,8 @@ public final class GroupReading {
         if (group.members().isEmpty()) {
             names.addAll(starts.keySet());
         }
-        // The offsets count only if the coordinator has told their leader epochs.
         Map<String, Long> offsets = new TreeMap<>(group.committed());
-        nextStarts(group).ifPresentOrElse(offsets::putAll, offsets::clear);
+        offsets.putAll(nextStarts(group).orElseThrow(() -> unknown(group)));
         for (String name : names) {
             // The tasks of a streams group and deleted topics are no partitions.
             PartitionState partition = partitions.get(name);
@@ -105,10 +101,22 @@ public final class GroupReading {
         }
     }
 
+    private static UnreadGroup unknown(GroupState group) {
+        return new UnreadGroup(group.groupId());
+    }
+
+    /** A coordinator of a group has not answered for it. */
+    static final class UnreadGroup extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        private UnreadGroup(String groupId) {
+            super("the coordinator of group " + groupId + " is not ready");
+        }
+    }
+
     /** See {@link LostCommits#nextStarts}. */
-    public Optional<SortedMap<String, Long>> nextStarts(GroupState group) {
-        return LostCommits.nextStarts(
-                nodes, view, group, partition -> new GroupTrail(group, accounts.get()).resetsToEnd(partition));
+    Optional<SortedMap<String, Long>> nextStarts(GroupState group) {
+        return LostCommits.nextStarts(nodes, view, group, () -> new GroupTrail(group, accounts.get()));
     }
 
     private SortedSet<String> partitionsOf(SubscribedGroup subscribed) {
@@ -148,7 +156,8 @@ public final class GroupReading {
             SortedMap<String, Long> unfinished,
             Set<String> withoutOffset) {
         GroupState group = subscribed.state();
-        SortedMap<String, SharePartitionState> deliveries = ShareGroupInspection.partitions(nodes, group);
+        SortedMap<String, SharePartitionState> deliveries =
+                ShareGroupInspection.partitionsIfKnown(nodes, group).orElseThrow(() -> unknown(group));
         deliveries.forEach((name, delivered) -> {
             PartitionState partition = partitions.get(name);
             // A group with share.isolation.level=read_committed finishes aborted records when it fetches them.

@@ -2,22 +2,27 @@ package io.tidemark.quiet;
 
 import io.tidemark.account.Account;
 import io.tidemark.account.ClientProfile;
+import io.tidemark.account.Commit;
 import io.tidemark.account.Delivery;
 import io.tidemark.account.Seek;
 import io.tidemark.account.When;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.inspection.LostCommits;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** What the requests of a group's consumers show: what they have received, where they began, and with which isolation. */
-record GroupTrail(GroupState group, Account account, Set<String> readAnonymously) {
+record GroupTrail(GroupState group, Account account, Set<String> readAnonymously) implements LostCommits.Readers {
     GroupTrail(GroupState group, Account account) {
         this(group, account, readAnonymously(group.groupId(), account));
     }
@@ -73,12 +78,61 @@ record GroupTrail(GroupState group, Account account, Set<String> readAnonymously
     }
 
     /** Returns true if the last consumer that had no usable offset for a partition has begun at its end. */
-    boolean resetsToEnd(PartitionState partition) {
+    @Override
+    public boolean resetsToEnd(PartitionState partition) {
         return seeks(nameOf(partition)).stream()
                 .map(Seek::origin)
                 .filter(origin -> origin == Seek.Origin.LATEST || origin == Seek.Origin.EARLIEST)
                 .reduce((earlier, later) -> later)
                 .equals(Optional.of(Seek.Origin.LATEST));
+    }
+
+    @Override
+    public int leaderEpochOfCommit(PartitionState partition, long offset) {
+        When committed = lastCommit(partition, offset).orElse(account.now());
+        return deliveries(nameOf(partition)).stream()
+                .filter(sent -> sent.covers(offset - 1) && sent.when().isBefore(committed))
+                .reduce((earlier, later) -> later)
+                .filter(sent -> mayStillRead(sent.clientId()))
+                .map(sent -> newestLeaderEpoch(sent.clientId(), sent.when(), partition))
+                .orElse(-1);
+    }
+
+    @Override
+    public OptionalLong resetSinceCommit(PartitionState partition, long offset) {
+        Optional<When> committed = lastCommit(partition, offset);
+        List<Seek> later = seeks(nameOf(partition)).stream()
+                .filter(seek -> committed.stream().allMatch(when -> when.isBefore(seek.when()))
+                        && mayStillRead(seek.clientId()))
+                .toList();
+        return IntStream.range(1, later.size())
+                .filter(index -> later.get(index - 1).offset() >= offset
+                        && later.get(index).origin() == Seek.Origin.EARLIEST)
+                .mapToLong(index -> later.get(index).offset())
+                .min();
+    }
+
+    private Optional<When> lastCommit(PartitionState partition, long offset) {
+        // Of the accepted commits of one offset, the account has only the first.
+        Stream<Commit> asked =
+                account.clients().values().stream().flatMap(client -> client.askedCommit(nameOf(partition)).stream());
+        return Stream.concat(account.commits().stream(), asked)
+                .filter(commit -> commit.groupId().equals(group.groupId())
+                        && commit.partition().equals(nameOf(partition))
+                        && commit.offset() == offset)
+                .map(Commit::when)
+                .reduce((one, other) -> one.isBefore(other) ? other : one);
+    }
+
+    /** Nothing shows the end of a consumer that has assigned its partitions. */
+    private boolean mayStillRead(String clientId) {
+        return hasMember(clientId)
+                || (group.members().isEmpty()
+                        && !account.client(clientId)
+                                .hasSent(
+                                        ApiKey.JOIN_GROUP,
+                                        ApiKey.CONSUMER_GROUP_HEARTBEAT,
+                                        ApiKey.STREAMS_GROUP_HEARTBEAT));
     }
 
     /** Returns the newest leader epoch of today's log that a client could read at a moment; -1 for none. */
@@ -113,7 +167,7 @@ record GroupTrail(GroupState group, Account account, Set<String> readAnonymously
     }
 
     /** Returns where a consumer has last begun to read today's log, unless other members have replaced it. */
-    Optional<Seek> lastStart(PartitionState partition) {
+    private Optional<Seek> lastStart(PartitionState partition) {
         return seeks(nameOf(partition)).stream()
                 .reduce((earlier, later) -> later)
                 .filter(seek -> newestLeaderEpoch(seek.clientId(), seek.when(), partition) >= 0)

@@ -91,7 +91,15 @@ public final class ProcessingProof {
             List<Obstacle> unready = steps.withoutShareState(group, before);
             open.addAll(unready);
             if (unready.isEmpty()) {
-                work.put(group, checkOffsets(group, reading));
+                try {
+                    work.put(group, checkOffsets(group, reading));
+                } catch (GroupReading.UnreadGroup e) {
+                    open.add(new Obstacle(
+                            Kind.NO_COORDINATOR,
+                            group.state().groupId(),
+                            String.valueOf(e.getMessage()),
+                            route.weightOf(group.topics())));
+                }
             }
         }
         if (holdsSoFar()) {

@@ -1,28 +1,35 @@
 package io.tidemark.quiet;
 
 import io.tidemark.account.Account;
-import io.tidemark.account.AccountKeeper;
 import io.tidemark.broker.faults.control.BrokerCommand.WatchClients;
 import io.tidemark.broker.faults.network.ClientActivity;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.clients.LocalClients;
 import io.tidemark.inspection.CoordinatorRequests;
+import io.tidemark.inspection.GroupSurvey;
+import io.tidemark.inspection.SubscribedGroup;
 import io.tidemark.inspection.TransactionInspection;
 import io.tidemark.node.ClusterNodes;
 import io.tidemark.node.ClusterView;
 import io.tidemark.node.Node;
 import io.tidemark.quiet.Obstacle.Kind;
+import io.tidemark.state.GroupState;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds out whether all applications have finished their work.
@@ -47,10 +54,16 @@ public final class QuietCheck {
 
     private final Supplier<Account> accounts;
 
-    /** @deprecated Use the other form, which knows where the consumers begin. */
-    @Deprecated
-    public QuietCheck(ClusterNodes nodes, LocalClients local) {
-        this(nodes, local, () -> new AccountKeeper(System::currentTimeMillis).copy());
+    /**
+     * Why a cluster is not quiet, in sentences.
+     *
+     * @param work what is still to do
+     * @param unknown what cannot be seen, and may hide work
+     */
+    public record Result(List<String> work, List<String> unknown) {
+        public List<String> all() {
+            return Stream.concat(unknown.stream(), work.stream()).toList();
+        }
     }
 
     public QuietCheck(ClusterNodes nodes, LocalClients local, Supplier<Account> accounts) {
@@ -59,9 +72,22 @@ public final class QuietCheck {
         this.nodes = nodes;
     }
 
-    /** Returns a sentence for everything that is still to do; empty if there is nothing. */
     public List<String> openWork() {
-        return openWork(group -> true, client -> false);
+        return openWork(new TestScope(Thread.currentThread(), java.util.OptionalLong.empty(), false))
+                .all();
+    }
+
+    /** Returns everything that is still to do. */
+    public Result openWork(TestScope test) {
+        return openWork(group -> true, client -> false, (group, account) -> isAbandoned(group, account, test));
+    }
+
+    /** Returns true for a group without members and offsets that an earlier test has left, or with which a test has only looked. */
+    private boolean isAbandoned(GroupState group, Account account, TestScope test) {
+        return group.members().isEmpty()
+                && group.committed().isEmpty()
+                && GroupInput.clientsOf(group, account).stream()
+                        .noneMatch(client -> test.includes(client.lastSeen()) && !local.isObserver(client.id()));
     }
 
     /**
@@ -69,27 +95,68 @@ public final class QuietCheck {
      * behind, and consumers of the fixture that the calling thread polls.
      */
     public List<String> workInProgress() {
-        return openWork(group -> !group.members().stream().allMatch(local::isIdle), local::isIdle);
+        return openWork(
+                        group -> !group.members().stream().allMatch(local::isIdle),
+                        local::isIdle,
+                        (group, account) -> group.members().isEmpty())
+                .all();
     }
 
-    private List<String> openWork(Predicate<GroupWork> counts, Predicate<String> isIgnored) {
+    /** @param hasOnlyOffsets tells the groups of which only the partitions with an offset count */
+    private Result openWork(
+            Predicate<GroupWork> counts, Predicate<String> isIgnored, BiPredicate<GroupState, Account> hasOnlyOffsets) {
         SortedMap<Integer, ClientActivity> before = clients(nodes);
         ClusterView view = nodes.view();
-        List<String> open = new ArrayList<>(ofNodes(nodes));
-        open.addAll(ofPartitions(view));
-        List<GroupWork> groups = new GroupReading(nodes, view, accounts).groups();
-        groups.stream().filter(counts).forEach(group -> open.addAll(OpenWork.ofGroup(group)));
+        Result result = new Result(new ArrayList<>(), new ArrayList<>(ofNodes(nodes)));
+        addPartitions(view, result);
+        List<GroupWork> groups = groups(view, hasOnlyOffsets, result.unknown());
+        groups.stream().filter(counts).forEach(group -> result.work().addAll(OpenWork.ofGroup(group)));
         TransactionInspection.unfinished(nodes)
-                .forEach((id, state) -> open.add("transaction " + id + " is not complete (" + state + ")"));
-        open.addAll(OpenWork.ofClients(before, groups, isIgnored));
-        if (!open.isEmpty()) {
-            return open;
+                .ifPresentOrElse(
+                        all -> all.forEach((id, state) ->
+                                result.work().add("transaction " + id + " is not complete (" + state + ")")),
+                        () -> result.unknown().add("a transaction coordinator is still loading"));
+        result.work().addAll(OpenWork.ofClients(before, groups, isIgnored));
+        if (!result.all().isEmpty()) {
+            return result;
         }
         Wait.upTo(HOLD, "the cluster to be quiet").every(HOLD).until(() -> false);
         SortedMap<Integer, ClientActivity> after = clients(nodes);
-        open.addAll(OpenWork.between(before, after));
-        open.addAll(OpenWork.ofClients(after, groups, isIgnored));
-        return open;
+        result.work().addAll(OpenWork.between(before, after));
+        result.work().addAll(OpenWork.ofClients(after, groups, isIgnored));
+        // A group or a transaction whose coordinator moves is listed by no broker for a moment.
+        if (!leaderEpochs(view).equals(leaderEpochs(nodes.view()))) {
+            result.unknown().add("the leaders of the partitions have just changed");
+        }
+        return result;
+    }
+
+    private List<GroupWork> groups(
+            ClusterView view, BiPredicate<GroupState, Account> hasOnlyOffsets, List<String> unknown) {
+        GroupSurvey.Result survey = GroupSurvey.all(nodes);
+        survey.incomplete().forEach(broker -> unknown.add(broker + " has not told all of its groups"));
+        Account account = accounts.get();
+        GroupReading reading = new GroupReading(nodes, view, () -> account);
+        List<PartitionState> partitions = view.partitions();
+        List<GroupWork> groups = new ArrayList<>();
+        for (SubscribedGroup group : survey.groups()) {
+            try {
+                groups.add(reading.workOf(
+                        hasOnlyOffsets.test(group.state(), account)
+                                ? new GroupInput(group, Set.of(), true)
+                                : GroupInput.of(group, account, partitions)));
+            } catch (GroupReading.UnreadGroup e) {
+                unknown.add(String.valueOf(e.getMessage()));
+            }
+        }
+        return groups;
+    }
+
+    /** Returns the leader epoch of each partition whose leader is ready. */
+    private static Map<String, Integer> leaderEpochs(ClusterView view) {
+        return view.partitions().stream()
+                .filter(partition -> view.hasLeaderInOffice(partition.topic(), partition.partition()))
+                .collect(Collectors.toMap(PartitionState::name, PartitionState::leaderEpoch));
     }
 
     static SortedMap<Integer, ClientActivity> clients(ClusterNodes nodes) {
@@ -109,11 +176,14 @@ public final class QuietCheck {
                 .toList();
     }
 
-    private static List<String> ofPartitions(ClusterView view) {
-        return view.partitions().stream()
+    private static void addPartitions(ClusterView view, Result result) {
+        if (view.metadata() == null) {
+            result.unknown().add("no node answers with metadata");
+        }
+        view.partitions().stream()
                 .flatMap(partition -> ofPartition(view, partition).stream())
-                .map(Obstacle::text)
-                .toList();
+                .forEach(obstacle ->
+                        (obstacle.kind() == Kind.NO_LEADER ? result.unknown() : result.work()).add(obstacle.text()));
     }
 
     static List<Obstacle> ofPartition(ClusterView view, PartitionState partition) {
@@ -121,14 +191,11 @@ public final class QuietCheck {
         if (!view.hasLeaderInOffice(partition.topic(), partition.partition())) {
             return List.of(new Obstacle(Kind.NO_LEADER, name, name + " has no leader that is ready"));
         }
-        if (InternalTopics.contains(partition.topic())) {
-            // Consumers commit again and again. Groups and transactions are judged by their own state.
-            return List.of();
-        }
         List<Obstacle> open = new ArrayList<>();
         long highWatermark = partition.highWatermark().orElse(0);
         OptionalLong end = partition.logEndOffset(partition.leader().orElse(-1));
-        if (end.orElse(0) > highWatermark) {
+        // Consumers commit again and again. Groups and transactions are judged by their own state.
+        if (end.orElse(0) > highWatermark && !InternalTopics.contains(partition.topic())) {
             open.add(new Obstacle(
                     Kind.NOT_REPLICATED,
                     name,

@@ -57,9 +57,7 @@ record Steps(ProofScope scope, Account account, LocalClients local, Set<String> 
             // A topic that was created again is assigned to nobody for a while.
             clients.forEach(id -> topics.addAll(account.client(id).topics()));
         }
-        return isStep(state.groupId(), topics, clients)
-                ? Optional.of(new SubscribedGroup(state, topics))
-                : Optional.empty();
+        return isStep(state.groupId(), topics, clients) ? Optional.of(group.with(topics)) : Optional.empty();
     }
 
     private boolean isStep(String groupId, Set<String> topics, Set<String> clients) {

@@ -79,7 +79,7 @@ class ExpectationTest {
 
     @Test
     void aBrokerThatIsDownMayComeBack() {
-        assertThat(check(Expectation.logEndOffset(1, 4))).isEqualTo(new NotYet("unknown: broker 1  killed"));
+        assertThat(check(Expectation.logEndOffset(1, 4))).isEqualTo(new Verdict.Unknown("unknown: broker 1  killed"));
     }
 
     @Test

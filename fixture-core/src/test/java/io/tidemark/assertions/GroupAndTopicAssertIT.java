@@ -83,7 +83,7 @@ class GroupAndTopicAssertIT {
                 .hasLag(1)
                 .hasLag(topic, 0, 1)
                 .hasLag(topic, 1, 0);
-        assertFails(() -> assertThat(group).hasLag(topic, 7, 0), "unknown, as it has committed nothing there");
+        assertFails(() -> assertThat(group).hasLag(topic, 7, 0), "unknown, as it does not read that partition");
         assertFails(() -> assertThat(group).doesNotExist(), "there");
         assertFails(
                 () -> assertThat(group).eventually(LONG).hasGeneration(0),

@@ -7,11 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.ClusterAccount;
+import io.tidemark.RunningTests;
+import io.tidemark.account.Account;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -48,35 +51,75 @@ class FirstLagIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"classic, earliest", "consumer, earliest", "classic, latest", "consumer, latest"})
-    void consumerThatKeepsPollingNeedsNoCommit(String protocol, String reset) {
+    @CsvSource({"classic, earliest", "consumer, earliest", "classic, latest"})
+    void pollingDoesNotLowerTheLag(String protocol, String reset) {
         shop.write("orders");
-        Consumer<String, String> billing = shop.consumer(
-                "billing", "group.protocol=" + protocol, "auto.offset.reset=" + reset, "fetch.max.wait.ms=500");
+        Consumer<String, String> billing =
+                shop.consumer("billing", "group.protocol=" + protocol, "auto.offset.reset=" + reset);
         billing.subscribe(List.of("orders"));
-        pollUntil(billing, "it has joined", () -> !billing.assignment().isEmpty());
+        pollUntil(billing, "it has asked twice for the next record", () -> {
+            Account account = ClusterAccount.of(shop.cluster);
+            return account.positions().entrySet().stream()
+                    .anyMatch(position -> position.getValue() == 1
+                            && account.client(position.getKey().clientId()).hasFetchedAgain());
+        });
 
-        var check = CompletableFuture.runAsync(assertThat(shop.cluster.group("billing"))::hasNoLag);
-        pollUntil(billing, "the assertion has ended", check::isDone);
-        assertThat(check).isCompleted();
-
-        shop.write("orders");
-        assertThatThrownBy(assertThat(shop.cluster.group("billing"))::hasNoLag).hasMessageContaining("orders-0=1");
+        assertHasLag();
+        assertThat(shop.cluster.group("billing")).hasLag(1).hasLag("orders", 0, 1);
     }
 
     @Test
-    void positionOfAFormerMemberDoesNotCountForItsSuccessor() {
+    void emptyPartitionWithoutACommitHasNoLagIfTheGroupReadsIt() {
         shop.write("orders");
-        Consumer<String, String> first = shop.receive("orders", "billing");
-        var check = CompletableFuture.runAsync(
-                assertThat(shop.cluster.group("billing")).eventually()::hasNoLag);
-        pollUntil(first, "the assertion has ended", check::isDone);
-        assertThat(check).isCompleted();
-        first.close();
+        Consumer<String, String> billing = shop.consumer("billing");
+        billing.subscribe(List.of("orders", "audit"));
+        assertThat(billing.poll(LONG)).hasSize(1);
 
-        shop.receive("orders", "billing");
+        var group = assertThat(shop.cluster.group("billing")).hasLag("audit", 0, 0);
+        assertThatThrownBy(() -> group.hasLag("bills", 0, 0)).hasMessageContaining("it does not read that partition");
+    }
 
-        assertHasLag();
+    @Test
+    void stoppedGroupHasWorkInEachPartitionOfItsSubscriptionButNotOfAnAssignedTopic() {
+        shop.write("orders");
+        Consumer<String, String> billing = shop.receive("orders", "billing");
+        billing.commitSync();
+        billing.close();
+        shop.consumer("assigning").commitSync(Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(1)));
+        assertThat(shop.cluster
+                        .clients()
+                        .admin()
+                        .createPartitions(Map.of("orders", NewPartitions.increaseTo(2)))
+                        .all())
+                .succeedsWithin(LONG);
+        shop.cluster.topic("orders").awaitSettled(LONG);
+        assertThat(shop.cluster
+                        .clients()
+                        .producer(String.class, String.class)
+                        .send(new ProducerRecord<>("orders", 1, null, "2")))
+                .succeedsWithin(LONG);
+
+        assertThat(shop.cluster.group("billing")).hasLag("orders", 1, 1);
+        assertThat(shop.cluster.group("assigning")).hasNoLag();
+        assertThat(shop.cluster.unfinishedWork())
+                .filteredOn(work -> work.startsWith("group"))
+                .singleElement()
+                .asString()
+                .startsWith("group billing has not finished 1 record of orders-1");
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void groupThatHasLeftWithoutACommitKeepsOnlyItsOwnTestFromBeingQuiet() throws Exception {
+        shop.write("orders");
+        try (AutoCloseable test = RunningTests.of(shop.cluster).begin("first")) {
+            shop.receive("orders", "billing").close();
+            assertThatThrownBy(assertThat(shop.cluster)::isQuiet)
+                    .hasMessageContaining("group billing has not finished 1 record");
+        }
+        try (AutoCloseable test = RunningTests.of(shop.cluster).begin("second")) {
+            assertThat(shop.cluster).eventually().isQuiet();
+        }
     }
 
     @Test
@@ -88,64 +131,32 @@ class FirstLagIT {
     }
 
     @Test
-    void recordsBeforeAStartAtTheEndAreNoLag() {
-        shop.write("orders");
-        Consumer<String, String> billing = shop.consumer("billing", "auto.offset.reset=latest");
-        billing.subscribe(List.of("orders"));
-        pollUntil(billing, "it fetches", () -> !ClusterAccount.of(shop.cluster)
-                .seeks()
-                .isEmpty());
-        assertThat(shop.cluster.group("billing")).hasNoLag();
-
-        shop.write("orders");
-        assertHasLag();
-    }
-
-    @Test
-    void topicThatDoesNotExistYetHasNoCommitWhateverItsName() {
-        Consumer<String, String> billing = shop.consumer("billing");
-        billing.subscribe(List.of("orders", "aduit"));
-        pollUntil(billing, "it has joined", () -> billing.assignment().contains(new TopicPartition("orders", 0)));
+    void partitionThatNeverExistsFailsTheTestAtItsEnd() {
+        shop.consumer("billing").commitSync(Map.of(new TopicPartition("audit", 0), new OffsetAndMetadata(0)));
+        assertThat(shop.cluster.clients().admin().deleteTopics(List.of("bills")).all())
+                .succeedsWithin(LONG);
+        assertThat(shop.cluster.topic("bills")).eventually().doesNotExist();
+        AutoCloseable test = RunningTests.of(shop.cluster).begin("test");
 
         assertThat(shop.cluster.group("billing"))
                 .hasNotCommitted("orders", 0)
+                .hasNotCommitted("bills", 0)
+                .hasNotCommitted("later", 0)
                 .hasNotCommitted("orders", 1)
-                .hasNotCommitted("orders2", 0)
-                .hasNotCommitted("aduit", 0)
                 .hasNotCommitted("ordres", 0);
-    }
+        shop.cluster.createTopic("later", topic -> {});
 
-    @ParameterizedTest
-    @ValueSource(strings = {"classic", "consumer"})
-    void recordsThatTheTestHasPolledWithAutomaticCommitsAreNoLag(String protocol) {
-        shop.write("orders");
-        shop.write("orders");
-        Consumer<String, String> billing = ofFixture(protocol, true);
-        assertThat(billing.poll(LONG)).hasSize(1);
-        assertKeepsLag(1);
-
-        assertThat(billing.poll(LONG)).hasSize(1);
-        assertThat(shop.cluster.group("billing")).hasNoLag();
-
-        billing.seek(new TopicPartition("orders", 0), 0);
-        assertKeepsLag(2);
-    }
-
-    @Test
-    void recordThatAnotherThreadHasPolledIsLag() throws InterruptedException {
-        shop.write("orders");
-        Consumer<String, String> billing = ofFixture("classic", true);
-        Thread application = new Thread(() -> billing.poll(LONG));
-        application.start();
-        application.join();
-
-        assertKeepsLag(1);
+        assertThatThrownBy(test::close)
+                .hasMessageContainingAll(
+                        "orders-1 has never existed", "ordres-0 has never existed", "Did you mean [orders]")
+                .hasMessageNotContainingAny("orders-0 has", "bills-0", "later-0");
     }
 
     @Test
     void failureNamesTheLineThatIsMissing() {
         shop.write("orders");
-        Consumer<String, String> billing = ofFixture("classic", false);
+        Consumer<String, String> billing = shop.consumer("billing");
+        billing.subscribe(List.of("orders"));
         assertThat(billing.poll(LONG)).hasSize(1);
         var group = assertThat(shop.cluster.group("billing")).eventually(PlayedShop.SHORT);
         assertThatThrownBy(group::hasNoLag).hasMessageContaining("call consumer.commitSync() before");
@@ -156,32 +167,6 @@ class FirstLagIT {
 
         billing.commitSync();
         group.hasNoLag();
-    }
-
-    private Consumer<String, String> ofFixture(String protocol, boolean commitsAutomatically) {
-        Consumer<String, String> consumer = shop.cluster
-                .clients()
-                .consumer(
-                        String.class,
-                        String.class,
-                        Map.of(
-                                "group.id",
-                                "billing",
-                                "group.protocol",
-                                protocol,
-                                "enable.auto.commit",
-                                commitsAutomatically,
-                                "auto.commit.interval.ms",
-                                600_000,
-                                "max.poll.records",
-                                1));
-        consumer.subscribe(List.of("orders"));
-        return consumer;
-    }
-
-    private void assertKeepsLag(int count) {
-        assertThatThrownBy(assertThat(shop.cluster.group("billing")).eventually(PlayedShop.SHORT)::hasNoLag)
-                .hasMessageContaining("{orders-0=" + count + "}");
     }
 
     private void assertHasLag() {

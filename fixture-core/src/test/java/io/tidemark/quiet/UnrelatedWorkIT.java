@@ -135,10 +135,9 @@ class UnrelatedWorkIT {
             if (commits) {
                 mailer.commitSync();
             } else {
-                PlayedShop.pollUntil(mailer, "it has polled again", () -> ClusterWork.firstLag(
-                                shop.cluster, shop.cluster.group("mailer").snapshot())
-                        .unread()
-                        .isEmpty());
+                PlayedShop.pollUntil(
+                        mailer, "it has polled again", () -> ClusterWork.heldInput(shop.cluster, "orders").stream()
+                                .noneMatch(held -> held.delivery().groupId().equals("mailer")));
             }
             assertThat(awaitedIn(shop)).isEmpty();
         }

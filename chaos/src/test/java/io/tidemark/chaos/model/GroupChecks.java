@@ -93,12 +93,12 @@ final class GroupChecks {
         String where = arguments(List.of(topic, number));
         Long offset = application.committed.get(partition);
         group.passesIf(offset == null, "hasNotCommitted(" + where + ")", it -> it.hasNotCommitted(topic, number));
-        String similar = "" + topic.charAt(1) + topic.charAt(0) + topic.substring(2);
-        group.passes("hasNotCommitted('" + similar + "', 0)", it -> it.hasNotCommitted(similar, 0));
         if (offset == null) {
             group.fails("hasCommitted(" + where + ", 0)", it -> it.hasCommitted(topic, number, 0));
         } else {
             group.passesOnlyFor(offset, "hasCommitted", where, (it, n) -> it.hasCommitted(topic, number, n));
+        }
+        if (offset != null || application.isSurelyMember()) {
             group.passesOnlyFor(lagIn(application, partition), "hasLag", where, (it, n) -> it.hasLag(topic, number, n));
         }
     }
@@ -111,10 +111,10 @@ final class GroupChecks {
             group.passesOnlyFor(lag, "hasLag", (it, records) -> it.hasLag(records));
             group.passesIf(lag == 0, "hasNoLag()", GroupAssert::hasNoLag);
         } else if (application.isSurelyMember()) {
-            List<Entry> polled = application.polled;
+
             if (lag == 0) {
                 group.passes("hasNoLag()", GroupAssert::hasNoLag);
-            } else if (application.uncommitted().stream().anyMatch(record -> !polled.contains(record))) {
+            } else {
                 group.fails("hasNoLag()", it -> {
                     if (application.committed.isEmpty()) {
                         trial.traps.add(Trap.LAG_WITHOUT_COMMIT);

@@ -125,7 +125,7 @@ record ClusterJson(String bootstrapServers, String clusterId, List<NodeJson> bro
                     state.producerEpoch(),
                     state.partitions(),
                     state.isHanging(cluster.clock().now())
-                            || !ClusterWork.lostMarkers(cluster, state).isEmpty());
+                            || !ClusterWork.lostMarkers(cluster, state).lost().isEmpty());
         }
     }
 
