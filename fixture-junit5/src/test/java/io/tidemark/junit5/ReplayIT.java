@@ -689,7 +689,7 @@ class ReplayIT {
     }
 
     /** It connects to the ledger past the proxy. Its fourth start fails, which ends the replays as the time limit does. */
-    @Replay
+    @Replay(notSeen = "connections past the proxy to a port of localhost")
     static class EndsEarly extends WithALedger {
         @Test
         @Override
@@ -711,7 +711,7 @@ class ReplayIT {
     @Tag("slow")
     void replaysThatEndEarlyStillNameWhatBypassesTheProxy() {
         assertThat(InnerRun.with(PATIENCE, "6", EndsEarly.class).failure())
-                .hasMessageContainingAll("not replayed to its end", "no licence left", "instance.addressOf");
+                .hasMessageContainingAll("not replayed to its end", "no licence left", "localhost NOT SEEN");
     }
 
     @Replay

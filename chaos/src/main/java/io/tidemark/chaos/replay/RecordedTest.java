@@ -99,6 +99,10 @@ final class RecordedTest implements TestReplayer.Recording {
         TestReport report = report(kinds, isStrict);
         Secrets secrets = report.bursts().isEmpty() ? Secrets.KNOWN : ClusterSecrets.of(cluster);
         suite.report().add(report, secrets);
+        // Somebody has to look at these rows, so this also fails a test without @Replay.
+        own.stores.conflict().ifPresent(conflict -> {
+            throw new AssertionError(secrets.hide(report.obstacle().isEmpty() ? conflict : report.obstacle()));
+        });
         test.demands().filter(demands -> hasWrites() || demands.needsInput()).ifPresent(demands -> {
             if (!ReplayJudgement.passes(report, demands, kinds, isStrict)) {
                 throw new AssertionError(FailureText.of(report, demands, kinds, isStrict, secrets));
