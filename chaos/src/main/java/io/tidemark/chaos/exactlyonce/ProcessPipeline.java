@@ -97,6 +97,10 @@ final class ProcessPipeline implements Pipeline {
         return program == null ? "The program " + name + " has not started" : program.lastOutput();
     }
 
+    synchronized boolean isGivenUp() {
+        return failure != null;
+    }
+
     /** @throws IllegalStateException if the program exited too often and is not restarted any more */
     synchronized void requireRunning() {
         if (failure != null) {
@@ -123,7 +127,7 @@ final class ProcessPipeline implements Pipeline {
     }
 
     private synchronized @Nullable RunningProgram supervised() {
-        return isEnding || hasEnded || failure != null ? null : program;
+        return isEnding || hasEnded || isGivenUp() ? null : program;
     }
 
     private void supervise() {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -97,8 +98,21 @@ final class StartedPipelines implements ReplayedApplication, RoutedConfig.Routes
             boolean mayCreate = real.startsWith("jdbc:h2:")
                     && !real.toUpperCase(Locale.ROOT).contains(";IFEXISTS=");
             logins.put(name, DatabaseLogins.byUrl(mayCreate ? real + ";IFEXISTS=TRUE" : real, user, password));
-            all.onStore(this::addStoresTo);
+            if (all.isRecorded()) {
+                inThreadOfFixture(() -> all.onStore(this::addStoresTo));
+            }
         }
+    }
+
+    /** In a thread of the application, the fixture's connection to a store would count as one past the proxy. */
+    private static void inThreadOfFixture(Runnable work) {
+        ClassLoader drivers = Thread.currentThread().getContextClassLoader();
+        CompletableFuture.runAsync(work, task -> {
+                    Thread thread = new Thread(null, task, "tidemark-stores", 0, false);
+                    thread.setContextClassLoader(drivers);
+                    thread.start();
+                })
+                .join();
     }
 
     @Override

@@ -101,6 +101,11 @@ public final class InstanceContext {
         bypasses().ifPresent(watch -> servers.get().forEach(watch::onInfrastructure));
     }
 
+    /** @param services finds those that get a route when their address is read. It is called only if connections are watched */
+    public void onRoutable(Supplier<Stream<InetSocketAddress>> services) {
+        bypasses().ifPresent(watch -> services.get().forEach(watch::onRoutable));
+    }
+
     /** Notes a server that the user keeps off the proxy. */
     public void onDirect(InetSocketAddress server) {
         bypasses().ifPresent(watch -> watch.onDirect(server));

@@ -104,6 +104,10 @@ public final class Gateways implements AutoCloseable {
         });
     }
 
+    public Cluster cluster() {
+        return cluster;
+    }
+
     /** Returns the addresses of all brokers, including those that are down. */
     List<String> brokers() {
         List<String> addresses = new ArrayList<>();

@@ -82,7 +82,6 @@ final class OriginalRun implements AutoCloseable {
     OriginalRun(Cluster cluster) {
         this.cluster = cluster;
         this.sockets = new SocketWatch(cluster);
-        sockets.begin();
         this.listening = ClusterAccount.beforeEachWriteOfClient(cluster, this::beforeWrite);
         this.listeningToCommits = ClusterAccount.beforeEachCommit(cluster, this::beforeCommit);
         this.listeningToDeliveries = ClusterAccount.beforeEachDelivery(cluster, () -> {
@@ -92,6 +91,7 @@ final class OriginalRun implements AutoCloseable {
         if (listening.isEmpty()) {
             refuse("its brokers do not run in this JVM. Run it without tidemark.backend");
         }
+        attempt(any -> sockets.begin());
         StartedApplications.of(cluster).recordings().add(this);
     }
 

@@ -139,6 +139,16 @@ class ProcessPipelineTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
+    void programThatWasGivenUpFailsItsStop() throws Exception {
+        ProcessPipeline pipeline = start(command("sh", "-c", "exit 7"));
+
+        await("the last restart").atMost(PATIENCE).until(pipeline::isGivenUp);
+
+        assertThatThrownBy(pipeline::stop).hasMessageContaining("5 times in a row");
+    }
+
+    @Test
     void scriptIsFoundOnThePathOfTheCommandWithoutItsExtension() throws Exception {
         String text = OS.WINDOWS.isCurrentOs() ? "@echo found\r\n" : "#!/bin/sh\necho found\n";
         Path script = Files.writeString(folder.resolve("billing.cmd"), text);

@@ -1,7 +1,6 @@
 package io.tidemark.spring;
 
 import io.tidemark.chaos.frameworks.ServiceUrls;
-import java.net.InetSocketAddress;
 import java.util.AbstractMap;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -96,21 +95,18 @@ final class RoutedProperties {
     /** Undoes {@link #reroute}. */
     static void removeFrom(ConfigurableEnvironment environment) {
         environment.getPropertySources().stream()
+                .filter(RoutedProperties::isView)
                 .map(PropertySource::getName)
-                .filter(name -> name.startsWith(PREFIX))
                 .forEach(environment.getPropertySources()::remove);
     }
 
-    /** Returns the servers that the settings of telemetry, registries and token issuers name. They get no route. */
-    static Stream<InetSocketAddress> infrastructure(ConfigurableEnvironment environment) {
-        return environment.getPropertySources().stream()
-                .flatMap(source -> source instanceof EnumerablePropertySource<?> listed
-                        ? Stream.of(listed.getPropertyNames())
-                                .filter(key ->
-                                        INFRASTRUCTURE.matcher(uniform(key)).matches())
-                                .map(key -> environment.resolvePlaceholders(String.valueOf(listed.getProperty(key))))
-                        : Stream.empty())
-                .flatMap(ServiceUrls::serversOf);
+    static boolean isView(PropertySource<?> source) {
+        return source.getName().startsWith(PREFIX);
+    }
+
+    /** Returns true for a setting of telemetry, a registry or a token issuer. */
+    static boolean isOfInfrastructure(String key) {
+        return INFRASTRUCTURE.matcher(uniform(key)).matches();
     }
 
     private void request(String name, String list) {

@@ -158,7 +158,8 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
                             state);
             running = new Running(context, StoppedListeners.in(context), state);
             ServiceBeans.announce(context, outside);
-            outside.onInfrastructure(() -> RoutedProperties.infrastructure(context.getEnvironment()));
+            outside.onRoutable(() -> PropertyServers.routable(context.getEnvironment()));
+            outside.onInfrastructure(() -> PropertyServers.infrastructure(context.getEnvironment()));
         } catch (RuntimeException | Error e) {
             FileSystemUtils.deleteRecursively(state.toFile());
             throw e;

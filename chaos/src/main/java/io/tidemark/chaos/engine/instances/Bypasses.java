@@ -69,6 +69,11 @@ public final class Bypasses implements RunScope.Part {
         watch.onRoute(service, proxy);
     }
 
+    /** Notes a service that gets a route as soon as the application reads its address. */
+    public void onRoutable(InetSocketAddress service) {
+        watch.onRoutable(service);
+    }
+
     /** Notes a server that is kept off the proxy, because it takes telemetry, or is a registry or a token issuer. */
     public void onInfrastructure(InetSocketAddress server) {
         infrastructure.add(server);

@@ -2,6 +2,7 @@ package io.tidemark.chaos.engine.instances;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAddresses;
+import io.tidemark.ClusterNode;
 import io.tidemark.chaos.engine.sockets.Peer;
 import io.tidemark.chaos.engine.sockets.Reactions;
 import io.tidemark.chaos.engine.sockets.SocketWrites;
@@ -16,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -31,8 +33,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,14 +45,21 @@ import org.jspecify.annotations.Nullable;
  * <table>
  *   <caption>Whose a write is</caption>
  *   <tr><td>a thread of a running instance<td>the application's
- *   <tr><td>a thread of the fixture or of a test, or one that answers callers, as in a stub<td>not the application's
+ *   <tr><td>a thread of the fixture, of a test or of its instances, or one that answers callers, as in a stub<td>not the application's
  *   <tr><td>any other thread, such as that of a shared pool<td>the application's if the writes to that server {@linkplain Reactions react}
  *       to its input. While no other test runs, it is enough that a task with code of the project writes there, and nobody does while the
  *       application has no input. The real address of a routed service is left to the test
  * </table>
  */
 public final class SocketWatch implements AutoCloseable {
+    /** How often writes that keep their own time may be taken for reactions. */
+    private static final double MAX_CHANCE = 1e-4;
+
+    /** The same for tasks of the project that have also kept silent whenever the application had no input. */
+    private static final double MAX_CHANCE_OF_TASKS = 0.01;
+
     private static final Pattern OF_FIXTURE = Pattern.compile("(tidemark|exactly-once)-");
+    private static final Pattern HOST_AND_PORT = Pattern.compile("(.+):(\\d+)");
     private static final Pattern URL_PORT = Pattern.compile("https?://[^/]+:(\\d+)");
 
     private final Cluster cluster;
@@ -58,6 +68,8 @@ public final class SocketWatch implements AutoCloseable {
     private final List<Collection<Integer>> gatewayPorts = new CopyOnWriteArrayList<>();
     private final Set<Integer> fixturePorts = ConcurrentHashMap.newKeySet();
     private final Set<InetSocketAddress> routed = ConcurrentHashMap.newKeySet();
+    private final Set<InetSocketAddress> brokers = ConcurrentHashMap.newKeySet();
+    private final ConcurrentRuns concurrent = new ConcurrentRuns(new ConcurrentRuns.Run(instances, brokers));
     private final Map<Connection, Writes> connections = new LinkedHashMap<>();
     private final Set<Writer> clientsOfCluster = new HashSet<>();
     private final GatewayActivity inTest = new GatewayActivity();
@@ -98,6 +110,8 @@ public final class SocketWatch implements AutoCloseable {
         if (recording != null || failure != null) {
             return;
         }
+        concurrent.open();
+        addBrokersOf(cluster);
         ClassLoader project = Objects.requireNonNullElse(
                 Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader());
         try {
@@ -115,16 +129,33 @@ public final class SocketWatch implements AutoCloseable {
         begin();
         WatchedInstance instance = WatchedInstance.behind(gateway);
         gatewayPorts.add(gateway.brokerPorts());
+        addBrokersOf(gateway.all().cluster());
         instances.add(instance);
         return instance;
+    }
+
+    private void addBrokersOf(Cluster watched) {
+        Stream.concat(
+                        watched.brokers().stream().map(ClusterNode::address),
+                        Stream.of(watched.adminConfig()
+                                .getOrDefault("bootstrap.servers", "")
+                                .split(",", -1)))
+                .map(HOST_AND_PORT::matcher)
+                .filter(Matcher::matches)
+                .forEach(address -> brokers.add(
+                        InetSocketAddress.createUnresolved(address.group(1), Integer.parseInt(address.group(2)))));
     }
 
     List<WatchedInstance> instances() {
         return instances;
     }
 
-    void onRoute(InetSocketAddress service, InetSocketAddress proxy) {
+    void onRoutable(InetSocketAddress service) {
         routed.add(service);
+    }
+
+    void onRoute(InetSocketAddress service, InetSocketAddress proxy) {
+        onRoutable(service);
         fixturePorts.add(proxy.getPort());
     }
 
@@ -154,44 +185,37 @@ public final class SocketWatch implements AutoCloseable {
     }
 
     boolean isOfCluster(Peer peer) {
-        return peer.isLocal() && ClusterAddresses.leadsToBroker(cluster, peer.port());
+        return peer.isAmong(brokers) || (peer.isLocal() && ClusterAddresses.leadsToBroker(cluster, peer.port()));
     }
 
     /** Returns all that have shown until now, apart from servers that have ended. */
     synchronized List<Bypass> bypasses() {
         read();
         Map<Peer, Boolean> servers = new HashMap<>();
-        Map<Peer, Map<Writer, Writes>> ofOthers = new LinkedHashMap<>();
+        Predicate<Peer> isServer = peer -> servers.computeIfAbsent(peer, Peer::isServer);
         List<Bypass> shown = new ArrayList<>();
+        Map<Peer, Map<Writer, Writes>> ofSharedThreads = new LinkedHashMap<>();
         connections.forEach((connection, writes) -> {
-            List<WatchedInstance> owners = ownersOf(connection.thread());
-            if (isOfApplication(connection, owners, writes)) {
+            if (isOfApplication(connection, writes)) {
                 shown.add(new Bypass(connection.peer(), connection.thread().name()));
             } else if (!connection.peer().isAmong(routed) && !tests.include(connection.thread())) {
-                // A pool in a static field outlives the instance that has started its threads.
-                Writes later = new Writes();
-                later.isOfTask = writes.isOfTask;
-                writes.times.stream()
-                        .filter(time -> owners.stream().allMatch(owner -> owner.hasEndedAt(time)))
-                        .forEach(later.times::add);
-                ofOthers.computeIfAbsent(connection.peer(), first -> new LinkedHashMap<>())
-                        .put(connection.thread(), later);
+                ofSharedThreads
+                        .computeIfAbsent(connection.peer(), first -> new LinkedHashMap<>())
+                        .put(connection.thread(), afterItsInstance(connection.thread(), writes));
             }
         });
-        NavigableSet<Instant> inputs = Stream.concat(
-                        inTest.inputs().stream(), instances.stream().flatMap(one -> one.activity.inputs().stream()))
-                .collect(Collectors.toCollection(TreeSet::new));
-        ofOthers.forEach((peer, writers) -> {
-            if (followInput(writers, inputs) && !isOfCluster(peer) && servers.computeIfAbsent(peer, Peer::isServer)) {
+        NavigableSet<Instant> inputs = new TreeSet<>(inTest.inputs());
+        instances.forEach(instance -> inputs.addAll(instance.activity.inputs()));
+        ofSharedThreads.forEach((peer, writers) -> {
+            if (followInput(writers, inputs) && !isOfAnyCluster(peer) && isServer.test(peer)) {
                 writers.keySet().stream()
-                        .filter(thread -> !answersCallers(thread, servers))
-                        .findFirst()
-                        .ifPresent(thread -> shown.add(new Bypass(peer, thread.name())));
+                        .filter(thread -> !answersCallers(thread, isServer))
+                        .forEach(thread -> shown.add(new Bypass(peer, thread.name())));
             }
         });
         Map<String, Bypass> found = new TreeMap<>();
         shown.stream()
-                .filter(bypass -> servers.computeIfAbsent(bypass.server(), Peer::isServer))
+                .filter(bypass -> isServer.test(bypass.server()))
                 .forEach(bypass -> found.putIfAbsent(bypass.server().toString(), bypass));
         // The system may give the port of a caller to a server later.
         connections
@@ -201,6 +225,24 @@ public final class SocketWatch implements AutoCloseable {
         return List.copyOf(found.values());
     }
 
+    private boolean isOfAnyCluster(Peer peer) {
+        return isOfCluster(peer) || concurrent.others().stream().anyMatch(run -> peer.isAmong(run.brokers()));
+    }
+
+    /** Leaves out what a thread has written for an instance of any run. A pool in a static field outlives the instance that has started it. */
+    private Writes afterItsInstance(Writer thread, Writes all) {
+        List<WatchedInstance> starters = Stream.concat(
+                        instances.stream(), concurrent.others().stream().flatMap(run -> run.instances().stream()))
+                .filter(instance -> instance.owns(thread))
+                .toList();
+        Writes later = new Writes();
+        later.isOfTask = all.isOfTask;
+        all.times.stream()
+                .filter(time -> starters.stream().allMatch(starter -> starter.hasEndedAt(time)))
+                .forEach(later.times::add);
+        return later;
+    }
+
     private void read() {
         if (recording == null || failure != null) {
             return;
@@ -208,10 +250,10 @@ public final class SocketWatch implements AutoCloseable {
         gatewayPorts.forEach(fixturePorts::addAll);
         tests.look();
         List<Start> starts = new ArrayList<>();
-        Map<Peer, Boolean> brokers = new HashMap<>();
+        Map<Peer, Boolean> ofCluster = new HashMap<>();
         try {
             recording.read(thread -> !OF_FIXTURE.matcher(thread.name()).lookingAt(), starts::add, write -> {
-                if (isInTest(write.time()) && brokers.computeIfAbsent(write.peer(), this::isOfCluster)) {
+                if (isInTest(write.time()) && ofCluster.computeIfAbsent(write.peer(), this::isOfCluster)) {
                     clientsOfCluster.add(write.thread());
                 } else {
                     onWrite(write);
@@ -220,7 +262,7 @@ public final class SocketWatch implements AutoCloseable {
         } catch (IOException | IllegalStateException e) {
             failure = e;
         }
-        starts.sort((one, other) -> one.time().compareTo(other.time()));
+        starts.sort(Comparator.comparing(Start::time));
         for (Start start : starts) {
             instances.forEach(instance -> instance.onThread(start));
             if (ownersOf(start.thread()).isEmpty()) {
@@ -243,7 +285,8 @@ public final class SocketWatch implements AutoCloseable {
         return instances.stream().filter(instance -> instance.owns(thread)).toList();
     }
 
-    private boolean isOfApplication(Connection connection, List<WatchedInstance> owners, Writes writes) {
+    private boolean isOfApplication(Connection connection, Writes writes) {
+        List<WatchedInstance> owners = ownersOf(connection.thread());
         Peer peer = connection.peer();
         if (owners.isEmpty()) {
             // In the test itself, the application of a framework has the real address of each service.
@@ -262,8 +305,9 @@ public final class SocketWatch implements AutoCloseable {
     private boolean followInput(Map<Writer, Writes> writers, NavigableSet<Instant> inputs) {
         NavigableSet<Instant> times = new TreeSet<>();
         writers.values().forEach(writes -> times.addAll(writes.times));
-        return Reactions.areShown(since, inputs, times)
-                || (!tests.areParallel()
+        double chance = Reactions.chanceOfCoincidence(since, inputs, times);
+        return chance < MAX_CHANCE
+                || ((!tests.areParallel() || chance < MAX_CHANCE_OF_TASKS)
                         && writers.entrySet().stream().anyMatch(one -> isHandedOver(one.getKey(), one.getValue()))
                         && times.stream().allMatch(this::hasInputAt));
     }
@@ -292,14 +336,15 @@ public final class SocketWatch implements AutoCloseable {
     }
 
     /** Returns true for a thread of a server, such as a stub. What it sends on is not sent by the application. */
-    private boolean answersCallers(Writer thread, Map<Peer, Boolean> servers) {
+    private boolean answersCallers(Writer thread, Predicate<Peer> isServer) {
         return connections.keySet().stream()
                 .filter(connection -> connection.thread().equals(thread))
-                .anyMatch(connection -> !servers.computeIfAbsent(connection.peer(), Peer::isServer));
+                .anyMatch(connection -> !isServer.test(connection.peer()));
     }
 
     @Override
     public synchronized void close() {
+        concurrent.close();
         if (recording != null) {
             recording.close();
         }

@@ -11,9 +11,6 @@ import java.util.NavigableSet;
  * of their silences again and again, they have ended them. Fisher's method combines the chances of the single silences.
  */
 public final class Reactions {
-    /** How often writes that keep their own time may be taken for reactions. */
-    private static final double MAX_CHANCE = 1e-4;
-
     /** The lowest chance of one silence, so that no single coincidence decides. */
     private static final double MIN_CHANCE_OF_ONE = 0.005;
 
@@ -22,8 +19,13 @@ public final class Reactions {
 
     private Reactions() {}
 
-    /** @param since when the recording has begun */
-    public static boolean areShown(Instant since, NavigableSet<Instant> inputs, NavigableSet<Instant> writes) {
+    /**
+     * Returns the chance that writes which keep their own time follow the inputs at least this closely.
+     *
+     * @param since when the recording has begun
+     */
+    public static double chanceOfCoincidence(
+            Instant since, NavigableSet<Instant> inputs, NavigableSet<Instant> writes) {
         int silences = 0;
         double surprise = 0;
         Instant previous = since;
@@ -42,7 +44,7 @@ public final class Reactions {
             chance += Math.exp(logOfTerm);
             logOfTerm += Math.log(surprise / i);
         }
-        return silences > 0 && chance < MAX_CHANCE;
+        return silences > 0 ? chance : 1;
     }
 
     /** Returns the chance that one of so many unrelated inputs comes this close to the end of a silence. */
