@@ -2,7 +2,6 @@ package io.tidemark.chaos.engine.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.chaos.judge.report.Policy;
 import io.tidemark.chaos.judge.report.Report;
 import io.tidemark.html.Html;
 import io.tidemark.logged.DivertedConsole;
@@ -46,10 +45,6 @@ public final class RunOutput implements AutoCloseable {
      */
     public RunOutput(Supplier<Secrets> secrets, Supplier<String> test) {
         this(secrets, divert(secrets, test.get(), true));
-    }
-
-    public RunOutput(Policy unused, Supplier<Secrets> secrets, Supplier<String> test) {
-        this(secrets, test);
     }
 
     private RunOutput(Supplier<Secrets> secrets, Optional<Diverted> diverted) {

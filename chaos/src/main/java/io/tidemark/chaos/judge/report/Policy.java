@@ -15,10 +15,6 @@ public record Policy(Set<String> allowed) {
         allowed = Set.copyOf(allowed);
     }
 
-    public Policy(boolean unused, Set<String> allowed) {
-        this(allowed);
-    }
-
     /** A test has a difference as a message has printed it, or as a page has, which also hides the known secrets. */
     public boolean allows(String difference) {
         if (allowed.isEmpty()) {
