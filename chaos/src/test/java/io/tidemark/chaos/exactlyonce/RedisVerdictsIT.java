@@ -25,6 +25,8 @@ class RedisVerdictsIT extends Bookshop {
         try (Jedis reader = new Jedis(server)) {
             reader.del("seen", "ledger");
             test.toSink(() -> reader.lrange("ledger", 0, -1))
+                    .stopAtFirstFinding()
+                    .allowing("writes to COMMIT, RPUSH ?, SADD ? at redis")
                     .only(ClientFault.SERVICE_ERROR, ClientFault.LOSE_SERVICE_ANSWER);
 
             ExactlyOnceVerdict verdict = test.pipeline(1, booking(isAtomic)).verdict();
