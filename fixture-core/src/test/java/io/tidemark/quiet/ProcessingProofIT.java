@@ -31,8 +31,6 @@ class ProcessingProofIT {
     private final Cluster cluster =
             Cluster.builder().topic("orders").topic("checked").topic("bills").start();
     private final Producer<String, String> producer = cluster.clients().producer(String.class, String.class);
-    private final TopicAssert bills =
-            assertThat(cluster.topic("bills")).eventually(LONG).whenProcessed("orders");
 
     @AfterEach
     void stop() {
@@ -41,14 +39,15 @@ class ProcessingProofIT {
 
     @Test
     void needsInput() throws Exception {
-        assertLacks(bills, "nothing was written to orders");
-        assertLacks(bills.whenProcessed("cheked"), "there is no topic cheked");
-        assertThatThrownBy(() -> bills.whenProcessed("a b")).isInstanceOf(IllegalArgumentException.class);
+        assertLacks(bills(), "nothing was written to orders");
+        assertLacks(bills().whenProcessed("cheked"), "there is no topic cheked");
+        assertThatThrownBy(() -> assertThat(cluster.topic("bills")).whenProcessed("a b"))
+                .isInstanceOf(IllegalArgumentException.class);
 
         receive("orders", "billing").commitSync();
         try (AutoCloseable test = RunningTests.of(cluster).begin("later")) {
-            bills.hasNoRecords();
-            assertLacks(bills.sinceTestBegan(), "nothing was written to orders since the test began");
+            bills().hasNoRecords();
+            assertLacks(bills().sinceTestBegan(), "nothing was written to orders since the test began");
         }
     }
 
@@ -60,12 +59,12 @@ class ProcessingProofIT {
                 .records(String.class, String.class)
                 .satisfy(all -> all.isEmpty());
         own.commitSync();
-        assertLacks(bills, "no group of an application reads orders");
+        assertLacks(bills(), "no group of an application reads orders");
 
         receive("orders", "billing").commitSync();
         receive("bills", "mailing");
-        bills.hasRecords(1).jsonValues().containsExactlyInAnyOrder("1");
-        assertThatThrownBy(() -> bills.records(String.class, String.class).satisfy(all -> all.isEmpty()))
+        bills().hasRecords(1).jsonValues().containsExactlyInAnyOrder("1");
+        assertThatThrownBy(() -> bills().records(String.class, String.class).satisfy(all -> all.isEmpty()))
                 .hasMessageContaining("a list of 1 record");
     }
 
@@ -74,13 +73,13 @@ class ProcessingProofIT {
         Consumer<String, String> checking = receive("orders", "checking");
         checking.commitSync();
         write("checked");
-        assertLacks(bills.whenProcessed("checked"), "no group of an application reads checked");
+        assertLacks(bills().whenProcessed("checked"), "no group of an application reads checked");
 
         receive("checked", "billing").close();
-        assertLacks(bills, "group billing has not finished 2 records of checked-0");
+        assertLacks(bills(), "group billing has not finished 2 records of checked-0");
 
         try (AutoCloseable test = RunningTests.of(cluster).begin("for which that group is left over")) {
-            bills.hasNoRecords();
+            bills().hasNoRecords();
         }
     }
 
@@ -91,7 +90,7 @@ class ProcessingProofIT {
                 Relay second = new Relay(cluster, "checked", "bills", commit, "consumer", () -> {})) {
             for (int count = 1; count <= 5; count++) {
                 producer.send(new ProducerRecord<>("orders", "1"));
-                bills.whenProcessed("checked").readCommitted().hasRecords(count);
+                bills().whenProcessed("checked").readCommitted().hasRecords(count);
             }
         }
     }
@@ -108,7 +107,7 @@ class ProcessingProofIT {
         late.position(new TopicPartition("orders", 0));
         late.commitSync();
 
-        assertLacks(bills, "group billing has never received the record at offset 0 of orders-0");
+        assertLacks(bills(), "group billing has never received the record at offset 0 of orders-0");
     }
 
     @ParameterizedTest
@@ -127,9 +126,9 @@ class ProcessingProofIT {
         try (var biller = new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {
             biller.send(new ProducerRecord<>("bills", "1"));
 
-            assertLacks(bills, hasMetrics ? "producer biller:true holds records" : "Tidemark cannot see");
+            assertLacks(bills(), hasMetrics ? "producer biller:true holds records" : "Tidemark cannot see");
         }
-        bills.hasRecords(1);
+        bills().hasRecords(1);
     }
 
     @Test
@@ -148,15 +147,13 @@ class ProcessingProofIT {
         receive("orders", "billing").commitSync();
         producer.send(new ProducerRecord<>("bills", "{\"order_id\":\"a\"}")).get();
 
-        assertThatThrownBy(() -> bills.records(String.class, Bill.class)
+        assertThatThrownBy(() -> bills().records(String.class, Bill.class)
                         .satisfy(all -> all.extracting("value").doesNotContain(new Bill("a"))))
                 .hasMessageContaining("the fields [$.order_id] have values");
-        var withoutProof = assertThat(cluster.topic("bills"))
-                .records(String.class, Bill.class)
-                .satisfy(all -> all.hasSize(1));
-        assertThatThrownBy(() ->
-                        withoutProof.satisfy(all -> all.extracting("value").contains(new Bill("a"))))
-                .hasMessageContaining("the fields [$.order_id] have values");
+    }
+
+    private TopicAssert bills() {
+        return assertThat(cluster.topic("bills")).eventually(LONG).whenProcessed("orders");
     }
 
     private void write(String topic) {

@@ -98,7 +98,7 @@ final class GroupChecks {
         } else {
             group.passesOnlyFor(offset, "hasCommitted", where, (it, n) -> it.hasCommitted(topic, number, n));
         }
-        if (offset != null || application.isSurelyMember()) {
+        if ((offset != null || application.isSurelyMember()) && !mayGoBack(application, partition)) {
             group.passesOnlyFor(lagIn(application, partition), "hasLag", where, (it, n) -> it.hasLag(topic, number, n));
         }
     }
@@ -107,7 +107,11 @@ final class GroupChecks {
         long lag = application.partitions().stream()
                 .mapToLong(partition -> lagIn(application, partition))
                 .sum();
-        if (application.committed.keySet().containsAll(application.partitions())) {
+        if (application.partitions().stream().anyMatch(partition -> mayGoBack(application, partition))) {
+            if (lag > 0) {
+                group.fails("hasNoLag()", GroupAssert::hasNoLag);
+            }
+        } else if (application.committed.keySet().containsAll(application.partitions())) {
             group.passesOnlyFor(lag, "hasLag", (it, records) -> it.hasLag(records));
             group.passesIf(lag == 0, "hasNoLag()", GroupAssert::hasNoLag);
         } else if (application.isSurelyMember()) {
@@ -123,6 +127,14 @@ final class GroupChecks {
                 });
             }
         }
+    }
+
+    /** Returns true if a truncation has put unfinished records below the commit. They add to the lag if a consumer goes back to them. */
+    private static boolean mayGoBack(Application application, TopicPartition partition) {
+        return application.wasDisturbed
+                && application.uncommitted().stream()
+                        .anyMatch(record -> new TopicPartition(record.topic(), record.partition()).equals(partition)
+                                && record.offset() < application.committed.getOrDefault(partition, 0L));
     }
 
     private static long lagIn(Application application, TopicPartition partition) {
