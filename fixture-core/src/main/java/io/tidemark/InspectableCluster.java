@@ -328,7 +328,7 @@ public abstract sealed class InspectableCluster permits Cluster {
      * @throws UnsupportedByBackendException without {@link Capability#REQUEST_FAULTS}, which sees the requests of clients
      */
     public List<String> unfinishedWork() {
-        return quietCheck().openWork();
+        return ClusterWork.openWork(self()).all();
     }
 
     QuietCheck quietCheck() {

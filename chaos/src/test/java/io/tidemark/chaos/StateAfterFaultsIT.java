@@ -101,9 +101,60 @@ class StateAfterFaultsIT {
                     .extracting(ConsumerRecord::value)
                     .containsExactly("book");
             assertThat(cluster.group("billing"))
-                    .as("with a member that has read all")
-                    .hasNoLag();
+                    .as("with a member that has read all, and has not committed")
+                    .hasLag(1);
+            send("ink");
+            assertThat(next.poll(Duration.ofSeconds(30))).hasSize(1);
+            assertThat(cluster.group("billing"))
+                    .as("with the commit in range again")
+                    .hasLag(2);
+            next.commitSync();
+            assertThat(cluster.group("billing")).hasNoLag();
         }
+    }
+
+    @Test
+    void memberThatWasAheadOfTheNewLeaderHasLagUntilItCommitsAgain() throws Exception {
+        send("book");
+        stallFollower();
+        send("pen");
+        try (Consumer<String, String> member = consumer("billing", "earliest")) {
+            member.subscribe(List.of("orders"));
+            assertThat(member.poll(Duration.ofSeconds(30))).hasSize(2);
+            member.commitSync(Map.of(ORDERS, new OffsetAndMetadata(2)));
+            electFollower();
+            send("ink");
+
+            assertThat(cluster.group("billing")).hasLag(1);
+            assertThat(cluster.unfinishedWork()).anyMatch(work -> work.startsWith("group billing has not finished 1"));
+            assertThat(member.poll(Duration.ofSeconds(30)))
+                    .extracting(ConsumerRecord::value)
+                    .containsExactly("ink");
+            assertThat(cluster.group("billing")).hasLag(1);
+
+            member.commitSync(Map.of(ORDERS, new OffsetAndMetadata(2)));
+            assertThat(cluster.group("billing")).hasNoLag();
+        }
+    }
+
+    @Test
+    void offsetsWhoseMarkerIsLostKeepTheClusterFromBeingQuiet() {
+        chaos.openTransaction("shop", orders, "book")
+                .sendOffset("billing", orders, 1)
+                .commit();
+        assertThat(cluster.transaction("shop")).eventually().hasState("CompleteCommit");
+        PartitionHandle offsets = cluster.groups().coordinatorPartition("billing");
+        long marker = offsets.markersOn(offsets.leader()).get(0).offset();
+
+        chaos.pause(2)
+                .losePower(1, offsets, marker)
+                .losePower(2, offsets, marker)
+                .restart(1)
+                .restart(2);
+
+        await("the open offsets").atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
+                        cluster.unfinishedWork())
+                .contains(offsets + " has records of an open transaction, from offset 0"));
     }
 
     @Test

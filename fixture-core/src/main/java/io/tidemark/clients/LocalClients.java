@@ -4,7 +4,6 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.ReplicaRecord;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -70,17 +69,11 @@ public final class LocalClients {
     /** A producer holds a record from {@code send} until the broker has acknowledged it, or the send has failed. */
     public record SendBuffer(String clientId, boolean holdsRecords) {}
 
-    /** The end of the records that a poll has returned from one partition, and when, by {@link System#nanoTime}. */
-    record Returned(long endOffset, long nanos) {}
-
     /** A consumer of the fixture, and the thread that has polled it last. */
     static final class Polled {
         private final boolean hasNamedGroup;
         volatile long startNanos;
         volatile @Nullable Thread thread;
-
-        /** What its next automatic commit includes, by the name of the partition. */
-        final Map<String, Returned> returned = new ConcurrentHashMap<>();
 
         Polled(boolean hasNamedGroup) {
             this.hasNamedGroup = hasNamedGroup;
@@ -170,19 +163,6 @@ public final class LocalClients {
     public OptionalLong lastPollNanos(String clientId) {
         Polled polled = consumers.get(clientId);
         return polled == null || polled.thread == null ? OptionalLong.empty() : OptionalLong.of(polled.startNanos);
-    }
-
-    /**
-     * Returns the end offset of the records that the test has polled since a moment, with a consumer of the fixture that commits
-     * automatically. Another thread may still work on what it has polled, or may have died of it.
-     */
-    public Optional<Long> polledUpTo(String clientId, String partition, Thread testThread, long sinceNanos) {
-        return Optional.ofNullable(consumers.get(clientId))
-                .filter(polled -> testThread.equals(polled.thread)
-                        || Thread.currentThread().equals(polled.thread))
-                .map(polled -> polled.returned.get(partition))
-                .filter(last -> last.nanos() - sinceNanos >= 0)
-                .map(Returned::endOffset);
     }
 
     /** Returns true for an idle consumer with which the test only looks at records: it has not given it a group. */

@@ -72,11 +72,6 @@ public final class QuietCheck {
         this.nodes = nodes;
     }
 
-    public List<String> openWork() {
-        return openWork(new TestScope(Thread.currentThread(), java.util.OptionalLong.empty(), false))
-                .all();
-    }
-
     /** Returns everything that is still to do. */
     public Result openWork(TestScope test) {
         return openWork(group -> true, client -> false, (group, account) -> isAbandoned(group, account, test));
