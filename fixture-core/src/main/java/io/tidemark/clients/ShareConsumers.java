@@ -12,6 +12,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.Deserializer;
 
@@ -59,6 +60,7 @@ public final class ShareConsumers {
      * 4.0.
      */
     public static Object create(Clients clients, Class<?> key, Class<?> value, Map<String, ?> settings) {
+        clients.check("ShareConsumer", settings, ConsumerConfig.configNames());
         Map<String, Object> all = clients.reader("share-consumer", clients.withDeserializers(key, value, settings));
         clients.local.addConsumer(String.valueOf(all.get("client.id")), settings.containsKey("group.id"));
         readFromTheBeginning(clients, String.valueOf(all.get("group.id")));

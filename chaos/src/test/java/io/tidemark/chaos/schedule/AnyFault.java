@@ -127,7 +127,8 @@ public abstract class AnyFault {
             } catch (IllegalStateException e) {
                 assertThat(e).hasMessageMatching("Cannot .* broker 2: it is \\[(killed|stopped|paused|failed)].*");
             }
-            if (Stream.of(first, second).allMatch(step -> step.matches("(refuse|slow|skew|isolateFrom|holdM).*"))) {
+            if (Stream.of(first, second)
+                    .allMatch(step -> step.matches("(refuse|slow|skew|isolateFrom|maybe holdM).*"))) {
                 trial.leads(1);
             } else {
                 trial.onlyBroker3Replicates();

@@ -29,8 +29,12 @@ record FaultTrial(Cluster cluster, Chaos chaos) {
     /** Plays steps in the words of a schedule, separated by semicolons, and heals nothing. */
     void play(String steps) {
         for (String step : steps.split("; ", -1)) {
-            List<String> words = List.of(step.split(" ", -1));
+            FaultText text = FaultText.parse(step);
+            List<String> words = text.words();
             FaultType.ofText(words.get(0)).act(new ActionContext(cluster, chaos, words.subList(1, words.size())));
+            if (text.isMaybe()) {
+                chaos.maybe();
+            }
         }
     }
 
