@@ -435,7 +435,7 @@ public final class GeneratedDatabase implements GeneratedStore {
         try {
             if (meddling == Meddling.MARKS_THE_PAYMENT) {
                 run("update payment set changed = '2001-01-01 00:00:00' where ord = '" + order + "'");
-                marked.addAll(markedPayments());
+                marked.addAll(payments(" where ord = '" + order + "'"));
             } else if (meddling != Meddling.KEEPS_A_TRANSACTION_OPEN) {
                 drawnByOther.add(drawAsOther());
             } else if (openTransactions.isEmpty()) {
@@ -449,13 +449,14 @@ public final class GeneratedDatabase implements GeneratedStore {
         }
     }
 
-    private List<String> markedPayments() throws SQLException {
-        return DatabaseServer.column(admin, "select id from payment where changed = '2001-01-01 00:00:00'");
+    /** A trigger may set another time than the mark has. */
+    private List<String> payments(String condition) throws SQLException {
+        return DatabaseServer.column(admin, "select concat(id, ' ', changed) from payment" + condition);
     }
 
     @Override
     public boolean assertMarksStay() throws SQLException {
-        assertThat(markedPayments()).as("the marked payments").containsAll(marked);
+        assertThat(payments("")).as("the marked payments").containsAll(marked);
         return !marked.isEmpty();
     }
 

@@ -192,7 +192,7 @@ class LastRestoreIT {
                 }));
                 cluster.clients().producer(String.class, String.class).send(new ProducerRecord<>("orders", "o-1"));
                 cluster.group("shop").awaitCommitted("orders", 0, 1, Duration.ofSeconds(60));
-                recording.result();
+                System.out.println(recording.result());
             }
         }
 
