@@ -671,6 +671,7 @@ abstract class DatabaseRestores {
         run("alter table account add paid int", "alter table account add foreign key (paid) references payment(id)");
         ownRun(pay());
         replay(pay());
+        replay(pay()[1]);
         run("update account set paid = 2 where id = 'c-7'");
 
         RescueFiles.take(catchThrowable(stores::finish));
