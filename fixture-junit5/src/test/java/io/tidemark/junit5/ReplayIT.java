@@ -679,13 +679,14 @@ class ReplayIT {
 
     @Test
     @Tag("slow")
-    void aServiceWithAnUnknownProtocolFailsUnlessItIsAllowed() {
+    void anApplicationThatWritesOnlyToAnUnknownProtocolFailsEvenWithNotSeen() {
         InnerRun run = InnerRun.of(UnknownLedger.class, AllowedLedger.class);
 
         assertThat(run.in(UnknownLedger.class).failure())
                 .hasMessageContainingAll("ledger NOT SEEN: its protocol is unknown", "ReplayedStore.of(\"ledger\"")
-                .hasMessageEndingWith("say so in @Replay: notSeen = \"ledger\"");
-        run.in(AllowedLedger.class).passed(1);
+                .hasMessageNotContaining("say so in @Replay");
+        assertThat(run.in(AllowedLedger.class).failure())
+                .hasMessageContainingAll("0 faults", "@Replay passes only after its faults were injected");
     }
 
     /** It connects to the ledger past the proxy. Its fourth start fails, which ends the replays as the time limit does. */
