@@ -119,7 +119,7 @@ class UnexplainedConnectionsIT {
             ExecutorService ofOtherInstance = Executors.newSingleThreadExecutor();
             gateway.threads().call(() -> ofOtherInstance.submit(() -> {}));
             try {
-                assertThat(questionsBeside(() -> {}, test(instance -> ofOtherInstance.execute(mail::call))))
+                assertThat(questionsAlone(test(instance -> ofOtherInstance.execute(mail::call))))
                         .isEmpty();
             } finally {
                 ofOtherInstance.shutdownNow();
