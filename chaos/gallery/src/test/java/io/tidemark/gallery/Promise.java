@@ -48,7 +48,8 @@ enum Promise {
             "writes to inbox, ledger at ledger-db",
             "writes to ledger, outbox at ledger-db",
             "writes to outbox, seen at ledger-db",
-            "writes to the topic orders-retry");
+            "writes to the topic orders-retry",
+            "dead letters in orders-dlt for inputs that have their output");
 
     boolean isOrdered() {
         return this != BILLS_AT_LEAST_ONCE_IN_ANY_ORDER
