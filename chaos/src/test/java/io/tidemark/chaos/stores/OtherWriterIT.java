@@ -24,12 +24,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** It is isolated, because a replay diverts the console of the JVM. */
 @Isolated
+@Tag("slow")
 @Timeout(120)
 class OtherWriterIT {
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
