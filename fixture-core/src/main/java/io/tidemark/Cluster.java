@@ -314,7 +314,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
 
     RequestRule ruleFor(Supplier<Consumer<Mistake>> reporters) {
         running.requireOpen();
-        return new RequestRule(running.control().requestFaults(), this::node, faultLog(), reporters, seed());
+        return running.control().requestFaults().newRule(this::node, faultLog(), reporters, seed());
     }
 
     /**

@@ -72,6 +72,8 @@ class ChaosRulesTest {
                         Map.of(
                                 "io.tidemark.chaos.judge.exact -> io.tidemark.chaos.replay.comparison", RELEASED,
                                 "io.tidemark.chaos.judge.restore -> io.tidemark.chaos.stores", RELEASED),
+                        GeneralRules.NO_STATIC_STATE,
+                        Map.of("ConcurrentRuns", "runs on different clusters share the sockets of the JVM"),
                         GeneralRules.NO_REFLECTION,
                         Map.of(
                                 "H2Server",

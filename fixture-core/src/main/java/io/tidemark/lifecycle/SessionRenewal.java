@@ -65,7 +65,8 @@ final class SessionRenewal {
     }
 
     private RequestRule heartbeats() {
-        return new RequestRule(control.requestFaults(), id -> {}, faultLog, () -> mistake -> {}, 0)
+        return control.requestFaults()
+                .newRule(id -> {}, faultLog, () -> mistake -> {}, 0)
                 .fromAnyone()
                 .on(ApiKey.BROKER_HEARTBEAT);
     }

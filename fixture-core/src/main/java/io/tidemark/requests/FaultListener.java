@@ -11,7 +11,7 @@ import io.tidemark.broker.types.ApiStatus;
  *     public void onAction(String subject, String text) { }
  *     public void onTriggered(Object fault, String place, String text) { }
  * };
- * new RequestRule(registry, id -> {}, listener, () -> mistake -> {}, 42);
+ * registry.newRule(id -> {}, listener, () -> mistake -> {}, 42);
  * }</pre>
  *
  * @hidden

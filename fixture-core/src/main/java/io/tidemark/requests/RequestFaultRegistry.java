@@ -13,6 +13,7 @@ import io.tidemark.broker.faults.request.AnswerAction;
 import io.tidemark.broker.faults.request.ObserveAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.errors.Mistake;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,6 +21,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 
 /**
  * Holds the request faults of one cluster. The nodes apply them; the registry passes what they report to the faults.
@@ -183,5 +187,18 @@ public final class RequestFaultRegistry {
     /** Returns the ids of the nodes that refuse connections. */
     public Set<Integer> refusing() {
         return Set.copyOf(refusing);
+    }
+
+    /**
+     * Creates a rule that matches all requests of clients.
+     *
+     * @param nodeCheck throws an exception if no node has the given id
+     * @param faultListener is notified when faults are declared, triggered or healed
+     * @param reporters is asked when a listener or a condition is given, for what gets its exceptions
+     * @param seed the seed for random choices
+     */
+    public RequestRule newRule(
+            IntConsumer nodeCheck, FaultListener faultListener, Supplier<Consumer<Mistake>> reporters, long seed) {
+        return new RequestRule(this, nodeCheck, faultListener, reporters, seed);
     }
 }

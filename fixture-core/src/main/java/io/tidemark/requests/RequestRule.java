@@ -56,15 +56,7 @@ public final class RequestRule {
             Supplier<Consumer<Mistake>> reporters,
             Consumer<RequestFault> onDeclared) {}
 
-    /**
-     * Creates a rule that matches all requests of clients.
-     *
-     * @param nodeCheck throws an exception if no node has the given id
-     * @param faultListener is notified when faults are declared, triggered or healed
-     * @param reporters is asked when a listener or a condition is given, for what gets its exceptions
-     * @param seed the seed for random choices
-     */
-    public RequestRule(
+    RequestRule(
             RequestFaultRegistry registry,
             IntConsumer nodeCheck,
             FaultListener faultListener,

@@ -55,8 +55,6 @@ class ApiStatusTest {
             ReplicaRecord -> broker.record.RecordBatch
             ReplicaState -> broker.types.ReplicaSnapshot
             RequestAnswer -> broker.protocol.ApiMessage
-            RequestRule -> requests.FaultListener
-            RequestRule -> requests.RequestFaultRegistry
             TierState -> broker.types.TierSnapshot
             """;
 

@@ -12,7 +12,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
  */
 final class ConcurrentRuns implements AutoCloseable {
     /** Guarded by itself. */
-    private static final List<ConcurrentRuns> OPEN = new ArrayList<>();
+    private static final ArrayList<ConcurrentRuns> OPEN = new ArrayList<>();
 
     private final Run own;
     private final List<Run> others = new CopyOnWriteArrayList<>();
