@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
 import io.tidemark.ClusterWork;
 import io.tidemark.GroupHandle;
+import io.tidemark.inspection.LostMarkers;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
@@ -106,7 +107,7 @@ record ClusterJson(String bootstrapServers, String clusterId, List<NodeJson> bro
      * A transactional id.
      *
      * @param partitions those of its open transaction, as in {@code orders-0}
-     * @param hanging whether it holds consumers back and its producer can no longer end it
+     * @param hanging whether it holds consumers back and its producer can no longer end it; null if a partition without a leader hides that
      */
     record TransactionJson(
             String id,
@@ -115,7 +116,7 @@ record ClusterJson(String bootstrapServers, String clusterId, List<NodeJson> bro
             long producerId,
             int producerEpoch,
             List<String> partitions,
-            boolean hanging) {
+            @Nullable Boolean hanging) {
         static TransactionJson of(Cluster cluster, TransactionSnapshot state) {
             return new TransactionJson(
                     state.transactionalId(),
@@ -124,8 +125,15 @@ record ClusterJson(String bootstrapServers, String clusterId, List<NodeJson> bro
                     state.producerId(),
                     state.producerEpoch(),
                     state.partitions(),
-                    state.isHanging(cluster.clock().now())
-                            || !ClusterWork.lostMarkers(cluster, state).lost().isEmpty());
+                    isHanging(cluster, state));
+        }
+
+        private static @Nullable Boolean isHanging(Cluster cluster, TransactionSnapshot state) {
+            LostMarkers markers = ClusterWork.lostMarkers(cluster, state);
+            if (state.isHanging(cluster.clock().now()) || !markers.lost().isEmpty()) {
+                return true;
+            }
+            return markers.unknown().isEmpty() ? false : null;
         }
     }
 
