@@ -56,7 +56,7 @@ public final class MetricsAssert extends WaitingAssert<MetricsAssert, ClusterMet
      * @throws IllegalArgumentException if the expression is none of the supported ones, or if no metric has its name
      */
     public MetricsAssert fires(String expression) {
-        AlertCondition alert = AlertCondition.parse(expression);
+        AlertCondition alert = parsed(expression);
         return check(alert, expression, "firing", values -> values.stream().anyMatch(alert::holdsFor));
     }
 
@@ -67,12 +67,18 @@ public final class MetricsAssert extends WaitingAssert<MetricsAssert, ClusterMet
      * @throws IllegalArgumentException if the expression is none of the supported ones, or if no metric has its name
      */
     public MetricsAssert doesNotFire(String expression) {
-        AlertCondition alert = AlertCondition.parse(expression);
+        AlertCondition alert = parsed(expression);
         return check(
                 alert,
                 expression,
                 "not firing",
                 values -> !values.isEmpty() && values.stream().noneMatch(alert::holdsFor));
+    }
+
+    /** A refused expression throws, so the wait before it does not count as unused. */
+    private AlertCondition parsed(String expression) {
+        onUse.run();
+        return AlertCondition.parse(expression);
     }
 
     private MetricsAssert check(

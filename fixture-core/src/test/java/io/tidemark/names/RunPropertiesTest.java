@@ -30,7 +30,7 @@ class RunPropertiesTest {
                     // Properties of a Spring application.
                     "direct|one-bootstrap-address|route|instance|input|output|group|shared|short-waits",
                     // Entries of reports.
-                    "harm|duplicate|different.answer|risk|timing|unchecked|habits.given|habit.met",
+                    "harm|repeat|duplicate|different.answer|risk|timing|unchecked|habits.given|habit.met",
                     "own.client|recovery|unexplained|kind|subject|cure|evidence",
                     // What Tidemark passes to itself.
                     "given.(key|value).serde",
