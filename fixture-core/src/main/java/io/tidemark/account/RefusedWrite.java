@@ -1,6 +1,6 @@
 package io.tidemark.account;
 
-import io.tidemark.state.ReplicaRecord;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -27,21 +27,44 @@ public record RefusedWrite(Write write, Account account) {
                 .toList();
     }
 
-    /** Returns true if the producer has sent the same batch again. */
+    /** Returns true if the producer has sent the same batch again, whatever the answer was. */
     public boolean isRetried() {
-        return laterWrites()
-                .anyMatch(later -> later.batch().crc() == write.batch().crc());
+        return laterWritesToTopic().anyMatch(this::isSameBatch);
     }
 
-    /** Returns true if the producer or its application has sent the first record again. */
+    /** Returns true if the topic has acknowledged a later write of the first record, by the producer or its application. */
     public boolean isSentAgain() {
-        Optional<ReplicaRecord> first = write.records().stream().findFirst();
-        return isRetried()
-                || (first.isPresent()
-                        && laterWrites()
-                                .flatMap(later -> later.records().stream())
-                                .anyMatch(record -> Arrays.equals(
-                                        record.value(), first.get().value())));
+        return laterWritesToTopic().filter(Write::isAcknowledged).anyMatch(this::hasFirstRecord);
+    }
+
+    /**
+     * Returns a later write to another topic that may be a dead letter or a retry of this one: it has the same value, names this topic
+     * in a header, or cannot be read. An application that always writes to both topics looks the same.
+     */
+    public Optional<Write> possibleDeadLetter() {
+        return laterWrites()
+                .filter(later -> later.isAcknowledged() && !isToTopic(later))
+                .filter(later -> hasFirstRecord(later)
+                        || namesTopic(later)
+                        || later.records().isEmpty())
+                .findFirst();
+    }
+
+    private boolean isSameBatch(Write later) {
+        return later.batch().crc() == write.batch().crc();
+    }
+
+    private boolean hasFirstRecord(Write later) {
+        return isSameBatch(later)
+                || write.records().stream().limit(1).anyMatch(first -> later.records().stream()
+                        .anyMatch(record -> Arrays.equals(record.value(), first.value())));
+    }
+
+    private boolean namesTopic(Write later) {
+        byte[] topic = write.partition().topic().getBytes(StandardCharsets.UTF_8);
+        return later.records().stream()
+                .flatMap(record -> record.headers().stream())
+                .anyMatch(header -> Arrays.equals(header.value(), topic));
     }
 
     /** Returns true if it was not sent again, and a producer may still be waiting to retry it. */
@@ -57,7 +80,15 @@ public record RefusedWrite(Write write, Account account) {
                         && delivery.when().isBefore(write.when()));
     }
 
-    public Stream<Write> laterWrites() {
+    public Stream<Write> laterWritesToTopic() {
+        return laterWrites().filter(this::isToTopic);
+    }
+
+    private boolean isToTopic(Write other) {
+        return other.partition().topic().equals(write.partition().topic());
+    }
+
+    private Stream<Write> laterWrites() {
         return account.writes().stream().filter(later -> write.when().isBefore(later.when()));
     }
 }

@@ -17,6 +17,7 @@ import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -92,8 +93,15 @@ final class ProducerWrites {
         } else if (isMissing(refused) && !mayComeAgain(refused)) {
             String loss = refusal + " and not sent again, so its records are not in the topic.";
             String producer = subjects.producer(write.clientId());
+            Optional<Write> aside = refused.possibleDeadLetter();
             if (!isOfHabit(write, judgement)) {
                 judgement.add(loss, risk(write, CURE_OF_RETRIES));
+            } else if (aside.isPresent()) {
+                String other = aside.get().partition().topic();
+                judgement.add(
+                        loss + " A later record went to " + other + ". They are lost unless that is their dead letter"
+                                + " or retry topic.",
+                        new Finding(Kind.RISK, producer, CURE_OF_RETRIES));
             } else if (isOfTest(write)) {
                 // Many tests may create a producer from the same settings.
                 judgement.add(
@@ -122,11 +130,9 @@ final class ProducerWrites {
      */
     private boolean isMissing(RefusedWrite refused) {
         String topic = refused.write().partition().topic();
-        List<Write> later = refused.laterWrites()
-                .filter(write -> write.partition().topic().equals(topic))
-                .toList();
+        List<Write> later = refused.laterWritesToTopic().toList();
         if (later.isEmpty()) {
-            return !refused.isSentAgain();
+            return true;
         }
         if (refused.isSentAgain()
                 || later.stream()

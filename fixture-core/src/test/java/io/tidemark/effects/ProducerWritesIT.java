@@ -9,6 +9,7 @@ import io.tidemark.effects.Judgement.Kind;
 import io.tidemark.settings.Habit;
 import java.io.InputStream;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.security.CodeSigner;
 import java.security.CodeSource;
 import java.security.SecureClassLoader;
@@ -90,6 +91,23 @@ class ProducerWritesIT {
         send(Map.of("retries", "0", "enable.idempotence", "false"), "a", "a");
 
         assertThat(habits.end().harms()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, none, 0", "order-1, mail, 0", "b, none, 1"})
+    void writeToAnotherTopicIsNoRepetitionAndLeavesARiskIfItMayBeADeadLetter(String value, String origin, int harms) {
+        cluster.createTopic("aside", topic -> {});
+        send(Map.of("retries", "0", "enable.idempotence", "false"), "a");
+        try (Producer<String, String> other = cluster.clients().producer(String.class, String.class)) {
+            ProducerRecord<String, String> record = new ProducerRecord<>("aside", value);
+            record.headers().add("origin", origin.getBytes(StandardCharsets.UTF_8));
+            other.send(record);
+        }
+
+        Judgement judgement = habits.end();
+
+        assertThat(judgement.harms()).hasSize(harms);
+        assertThat(judgement.of(Kind.RISK)).hasSize(1 - harms).allMatch(risk -> risk.contains("went to aside"));
     }
 
     @ParameterizedTest
