@@ -8,6 +8,7 @@ import io.tidemark.inspection.Selection;
 import io.tidemark.quiet.Backlog;
 import io.tidemark.quiet.ExtraWaits;
 import io.tidemark.quiet.HeldInput;
+import io.tidemark.quiet.HeldOutput;
 import io.tidemark.quiet.InputReaders;
 import io.tidemark.quiet.Obstacle;
 import io.tidemark.quiet.ProcessingProof;
@@ -15,11 +16,14 @@ import io.tidemark.quiet.ProofScope;
 import io.tidemark.quiet.QuietCheck;
 import io.tidemark.quiet.TestScope;
 import io.tidemark.state.GroupState;
+import io.tidemark.state.NodeState;
 import io.tidemark.state.TransactionSnapshot;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -59,12 +63,39 @@ public final class ClusterWork {
         if (!ClusterAccount.isKept(cluster)) {
             return List.of();
         }
+        return readers(cluster).held(checkedTopic);
+    }
+
+    /** Returns the producers that may hold output of the running test for a topic; empty if there is none. */
+    public static Optional<HeldOutput> heldOutput(Cluster cluster, String checkedTopic) {
+        return cluster.isClosed() || !ClusterAccount.isKept(cluster)
+                ? Optional.empty()
+                : Optional.of(HeldOutput.of(readers(cluster), checkedTopic))
+                        .filter(held -> !held.producers().isEmpty());
+    }
+
+    /** Returns the producers that have not delivered that output yet, and can be expected to. */
+    public static Set<String> stillHolding(Cluster cluster, HeldOutput held) {
+        return cluster.isClosed() ? Set.of() : held.stillHolding(readers(cluster), hasFault(cluster));
+    }
+
+    /** Returns true if a node does not run, or a fault may hold requests back. */
+    public static boolean hasFault(Cluster cluster) {
+        return !cluster.running().control().links().holds().isEmpty()
+                || cluster.nodes().stream()
+                        .anyMatch(node -> node.state() != NodeState.RUNNING
+                                || !cluster.running()
+                                        .control()
+                                        .inEffectOn(node.id())
+                                        .isEmpty());
+    }
+
+    private static InputReaders readers(Cluster cluster) {
         return new InputReaders(
-                        ClusterAccount.of(cluster),
-                        localClients(cluster),
-                        ClusterAccount.connected(cluster),
-                        testScope(cluster))
-                .held(checkedTopic);
+                ClusterAccount.of(cluster),
+                localClients(cluster),
+                ClusterAccount.connected(cluster),
+                testScope(cluster));
     }
 
     private static TestScope testScope(Cluster cluster) {

@@ -48,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * {@link #records(Class, Class)}; for JSON, {@link #jsonValues()}. A null among the expected values matches a tombstone.
  *
  * <p>A claim that an empty topic would pass, such as {@link #hasNoRecords()}, does not pass after {@code eventually()} while a consumer
- * has fetched this test's input and has not polled again.
+ * has fetched this test's input and has not polled again. It then waits for the records that producers in this JVM hold.
  *
  * <pre>{@code
  * // passes as soon as both orders are there, in any partition
@@ -523,10 +523,11 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
     void checkAll(BooleanSupplier holdsWhenEmpty, Consumer<TopicAssert> claim) {
         if (patience() instanceof Eventually eventually && input == null) {
             PendingPolls polls = new PendingPolls(this, eventually);
-            boolean wasPending = polls.isPending();
+            boolean wasPending = polls.isPending() || PendingSends.exist(actual);
             claim.accept(this);
-            if ((wasPending || polls.isPending()) && holdsWhenEmpty.getAsBoolean()) {
+            if ((wasPending || polls.isPending() || PendingSends.exist(actual)) && holdsWhenEmpty.getAsBoolean()) {
                 polls.await();
+                PendingSends.await(actual, polls.rest().left());
                 claim.accept(withOnly(polls.rest()));
             }
         } else {

@@ -45,6 +45,13 @@ public record InputReaders(Account account, LocalClients local, Set<String> conn
         return byReader.values().stream().flatMap(all -> oldestHeld(all, beans)).toList();
     }
 
+    /** Returns true if a consumer that may work has fetched input at all. */
+    boolean hasFetched(String checkedTopic) {
+        Map<TopicPartition, Write> input = firstWritesOfInput();
+        input.keySet().removeIf(partition -> partition.topic().equals(checkedTopic));
+        return deliveries().anyMatch(sent -> carries(sent, input) && mayWork(sent.clientId()));
+    }
+
     private Stream<Delivery> deliveries() {
         return Stream.concat(
                 account.deliveries().stream(),
@@ -79,14 +86,13 @@ public record InputReaders(Account account, LocalClients local, Set<String> conn
     }
 
     private boolean isOfTest(Write write) {
+        return hasTestSent(write.clientId(), write.partition().topic());
+    }
+
+    /** Returns true if the test's thread has sent to a topic with this producer of the fixture. */
+    boolean hasTestSent(String clientId, String topic) {
         return Stream.of(test.thread(), Thread.currentThread())
-                .flatMapToLong(
-                        thread -> local
-                                .lastSendNanos(
-                                        thread,
-                                        write.clientId(),
-                                        write.partition().topic())
-                                .stream())
+                .flatMapToLong(thread -> local.lastSendNanos(thread, clientId, topic).stream())
                 .anyMatch(test::includes);
     }
 

@@ -6,12 +6,15 @@ import static io.tidemark.quiet.PlayedShop.SHORT;
 import static io.tidemark.quiet.PlayedShop.pollUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 
 import io.tidemark.ClusterWork;
 import io.tidemark.RunningTests;
 import io.tidemark.assertions.TopicAssert;
 import io.tidemark.clients.ShareConsumers;
+import io.tidemark.requests.RequestFault;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -62,6 +65,54 @@ class HeldInputIT {
         assertThatThrownBy(
                         () -> bills(SHORT).records(String.class, String.class).satisfy(all -> all.hasSizeLessThan(2)))
                 .hasMessageContaining(HELD);
+    }
+
+    @Test
+    void absenceDoesNotPassWhileTheRecordLingersInAProducer() {
+        processInput();
+        try (Producer<String, String> billing = lingering(1_000)) {
+            billing.send(new ProducerRecord<>("bills", "1"));
+
+            assertThatThrownBy(bills(Duration.ofSeconds(2))::hasNoRecords).hasMessageContaining("count of records");
+        }
+    }
+
+    @Test
+    void recordsForAnotherTopicAndThoseOfTheTestAreNotAwaited() {
+        processInput();
+        Producer<String, String> own =
+                shop.cluster.clients().producer(String.class, String.class, Map.of("linger.ms", "60000"));
+        try (own;
+                Producer<String, String> audit = lingering(60_000)) {
+            own.send(new ProducerRecord<>("bills", "1"));
+            audit.send(new ProducerRecord<>("audit", "1"));
+
+            assertTimeout(Duration.ofSeconds(30), () -> bills(LONG).hasNoRecords());
+        }
+    }
+
+    @Test
+    void recordThatAFaultHoldsBackIsNotAwaited() {
+        processInput();
+        try (Producer<String, String> billing = lingering(0)) {
+            RequestFault held = shop.cluster.requests().on("PRODUCE").hold();
+            billing.send(new ProducerRecord<>("bills", "1"));
+
+            assertTimeout(Duration.ofSeconds(20), () -> bills(LONG).hasNoRecords());
+            held.heal();
+        }
+    }
+
+    private void processInput() {
+        shop.write("orders");
+        pollUntil(shop.receive("orders", "billing"), "it has polled again", () -> holders()
+                .isEmpty());
+    }
+
+    private Producer<String, String> lingering(int lingerMs) {
+        Map<String, Object> config = new HashMap<>(shop.cluster.clientConfig());
+        config.put("linger.ms", lingerMs);
+        return new KafkaProducer<>(config, new StringSerializer(), new StringSerializer());
     }
 
     @Test
