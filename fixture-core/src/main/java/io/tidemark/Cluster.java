@@ -8,6 +8,7 @@ import io.tidemark.errors.Closing;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.Mistake;
 import io.tidemark.lifecycle.RunningCluster;
+import io.tidemark.requests.DeclaredObserver;
 import io.tidemark.requests.RequestRule;
 import io.tidemark.security.Security;
 import io.tidemark.settings.ClusterSettings;
@@ -309,7 +310,8 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * @throws UnsupportedOperationException if the backend cannot do that
      */
     public RequestRule requests() {
-        return ruleFor(TestMistakes.of(this)::reporter).whenDeclared(FaultTargets.of(this)::onDeclared);
+        RequestRule all = ruleFor(TestMistakes.of(this)::reporter).whenDeclared(FaultTargets.of(this)::onDeclared);
+        return DeclaredObserver.passEach(all, TestObservers.of(this)::onDeclared);
     }
 
     RequestRule ruleFor(Supplier<Consumer<Mistake>> reporters) {
@@ -505,6 +507,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     @Override
     public void close() {
         Closing closing = new Closing();
+        closing.run(TestObservers.of(this)::drainAll);
         closing.run(TestMistakes.of(this)::beforeClose);
         RunningTests.beforeClose(this);
         services().closeWithNodes(clients);

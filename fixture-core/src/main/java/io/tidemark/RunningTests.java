@@ -87,9 +87,13 @@ public final class RunningTests {
         }
         ofThread.set(test);
         return () -> {
-            synchronized (running) {
-                running.remove(test);
-                test.hasEnded = true;
+            try {
+                TestObservers.of(cluster).drainFor(test);
+            } finally {
+                synchronized (running) {
+                    running.remove(test);
+                    test.hasEnded = true;
+                }
             }
             if (test.equals(ofThread.get())) {
                 ofThread.remove();

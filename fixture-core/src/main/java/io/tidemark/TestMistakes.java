@@ -92,6 +92,7 @@ public final class TestMistakes {
 
     /** Throws an {@link AssertionError} for the mistakes that no running test will answer for. */
     public void requireNoneOutsideOfTests() {
+        TestObservers.of(cluster).drainOutsideOfTests();
         requireNone(suspicion -> suspicion.tests.stream().allMatch(Test::hasEnded));
     }
 

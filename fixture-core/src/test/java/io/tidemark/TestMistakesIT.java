@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.errors.Mistake;
 import io.tidemark.requests.RequestObserver;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -84,6 +86,33 @@ class TestMistakesIT {
                 .hasMessageContaining("listener for requests has thrown java.lang.AssertionError: acks at PRODUCE")
                 .hasCauseReference(error)
                 .hasNoSuppressedExceptions();
+    }
+
+    @Test
+    void theEndOfATestWaitsForAListenerThatIsNotClosed() throws Exception {
+        AutoCloseable test = begin("observes");
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        cluster.requests().on("PRODUCE").observe(message -> {
+            ended.completeOnTimeout(null, 500, TimeUnit.MILLISECONDS).join();
+            throw new AssertionError("acks");
+        });
+        send();
+
+        assertThatThrownBy(test::close).hasMessageContaining("has thrown java.lang.AssertionError: acks");
+        ended.complete(null);
+    }
+
+    @Test
+    void anObserverOfATopicThatNeverExistsFailsItsTest() {
+        AutoCloseable test = begin("observes");
+        for (String topic : List.of("order", "orders", "later")) {
+            cluster.requests().on("PRODUCE").topic(topic).observe(message -> {}).close();
+        }
+        cluster.createTopic("later", topic -> {});
+
+        assertThatThrownBy(test::close)
+                .hasMessageContaining("topic order has never existed")
+                .hasMessageNotContainingAny("topic orders has", "topic later has");
     }
 
     @Test

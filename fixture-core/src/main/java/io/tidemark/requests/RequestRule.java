@@ -54,7 +54,8 @@ public final class RequestRule {
             IntConsumer nodeCheck,
             FaultListener faultListener,
             Supplier<Consumer<Mistake>> reporters,
-            Consumer<RequestFault> onDeclared) {}
+            Consumer<RequestFault> onDeclared,
+            Consumer<RequestObserver> onObserver) {}
 
     RequestRule(
             RequestFaultRegistry registry,
@@ -62,7 +63,7 @@ public final class RequestRule {
             FaultListener faultListener,
             Supplier<Consumer<Mistake>> reporters,
             long seed) {
-        this(new Context(registry, nodeCheck, faultListener, reporters, fault -> {}), seed);
+        this(new Context(registry, nodeCheck, faultListener, reporters, fault -> {}, observer -> {}), seed);
     }
 
     private RequestRule(Context context, long seed) {
@@ -92,7 +93,22 @@ public final class RequestRule {
                         context.nodeCheck(),
                         context.faultListener(),
                         context.reporters(),
-                        context.onDeclared().andThen(listener)),
+                        context.onDeclared().andThen(listener),
+                        context.onObserver()),
+                scope,
+                trigger,
+                condition);
+    }
+
+    RequestRule whenObserved(Consumer<RequestObserver> listener) {
+        return new RequestRule(
+                new Context(
+                        context.registry(),
+                        context.nodeCheck(),
+                        context.faultListener(),
+                        context.reporters(),
+                        context.onDeclared(),
+                        listener),
                 scope,
                 trigger,
                 condition);
@@ -487,10 +503,11 @@ public final class RequestRule {
                     + "]: an observer gets all matching requests; count them in its listener");
         }
         RequestFaultRegistry registry = context.registry();
-        long id = registry.nextId();
-        RequestObserver observer =
-                new RequestObserver(registry, id, listener, context.reporters().get());
-        registry.add(observer, new RequestFaultSpec(id, scope, trigger, new ObserveAction(holds)));
+        RequestFaultSpec spec = new RequestFaultSpec(registry.nextId(), scope, trigger, new ObserveAction(holds));
+        RequestObserver observer = new RequestObserver(
+                registry, spec, listener, context.reporters().get());
+        registry.add(observer, spec);
+        context.onObserver().accept(observer);
         return observer;
     }
 
