@@ -1,6 +1,7 @@
 package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
+import io.tidemark.ExactClaims;
 import io.tidemark.PartitionHandle;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.PartitionState;
@@ -82,7 +83,7 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
      * fails early if the high watermark is already higher.
      */
     public PartitionAssert hasHighWatermark(long offset) {
-        return check(Expectation.highWatermark(offset));
+        return checkEnd(Expectation.highWatermark(offset), offset);
     }
 
     /**
@@ -99,7 +100,7 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
      * Always fails while the broker is down. With {@link #eventually()}, fails early if the broker has no replica.
      */
     public PartitionAssert hasLogEndOffset(int brokerId, long offset) {
-        return check(Expectation.logEndOffset(brokerId, offset));
+        return checkEnd(Expectation.logEndOffset(brokerId, offset), offset);
     }
 
     /**
@@ -107,7 +108,7 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
      * equals the high watermark. With {@link #eventually()}, fails early if the last stable offset is already higher.
      */
     public PartitionAssert hasLastStableOffset(long offset) {
-        return check(Expectation.lastStableOffset(offset));
+        return checkEnd(Expectation.lastStableOffset(offset), offset);
     }
 
     /** Verifies that the partition has no leader, for example because all its replicas are down. */
@@ -188,6 +189,20 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
         return check(
                 Subject.of(actual, ASKED, () -> PartitionProducers.orphansOf(actual), PartitionProducers::state),
                 PartitionProducers.openTransactions("transactions that no coordinator knows", count));
+    }
+
+    /**
+     * Checks an offset that one more record raises, and tells a kill test of it. A kill also moves that offset by aborted records and
+     * markers. So the claim becomes false only if there are more committed records than fit below the offset.
+     */
+    private PartitionAssert checkEnd(Expectation<PartitionState> expectation, long offset) {
+        check(expectation);
+        ExactClaims.of(cluster()).onPassed(() -> {
+            if (actual.readCommittedRecords().size() > offset) {
+                check(partition(), expectation, null);
+            }
+        });
+        return this;
     }
 
     private PartitionAssert checkProducers(Expectation<PartitionProducers> expectation) {

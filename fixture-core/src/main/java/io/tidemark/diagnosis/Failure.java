@@ -47,13 +47,24 @@ public final class Failure {
     final Map<String, List<SharePartitionState>> shares;
     private final Links links;
 
+    private final Optional<Long> killNanos;
     private final Facts facts;
     private final Supplier<Account> later;
     private final List<Delivery> deliveries;
     private final boolean dependsOnReaders;
 
-    /** @param later returns the account as it is now */
-    public Failure(Symptom symptom, When testStart, Moment moment, Facts facts, Supplier<Account> later) {
+    /**
+     * @param killNanos from {@link LastKill}
+     * @param later returns the account as it is now
+     */
+    public Failure(
+            Symptom symptom,
+            When testStart,
+            Optional<Long> killNanos,
+            Moment moment,
+            Facts facts,
+            Supplier<Account> later) {
+        this.killNanos = killNanos;
         this.symptom = symptom;
         this.testStart = testStart;
         this.connected = moment.connected();
@@ -69,6 +80,11 @@ public final class Failure {
                                 .isEmpty())
                 .toList();
         this.links = new Links(facts, this);
+    }
+
+    /** Returns true if a kill test has killed the application in this test, and before a moment. */
+    boolean wasKilledBefore(When when) {
+        return killNanos.filter(nanos -> nanos - when.nanos() < 0).isPresent();
     }
 
     public Links links() {

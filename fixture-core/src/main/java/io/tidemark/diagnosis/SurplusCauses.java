@@ -130,6 +130,9 @@ final class SurplusCauses {
             return first + " committed " + again.fromOffset()
                     + ", the offset of the record itself. After a record, commit its offset plus 1";
         }
+        if (failure.wasKilledBefore(again.when())) {
+            return "Tidemark killed the application before it had committed this record";
+        }
         return account.errors().stream()
                 .filter(seen -> seen.clientId().equals(before.clientId())
                         && seen.api() == ApiKey.OFFSET_COMMIT

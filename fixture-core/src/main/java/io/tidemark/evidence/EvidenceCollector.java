@@ -12,6 +12,7 @@ import io.tidemark.diagnosis.Facts;
 import io.tidemark.diagnosis.FailedAssertions;
 import io.tidemark.diagnosis.FailedAssertions.Failed;
 import io.tidemark.diagnosis.Failure;
+import io.tidemark.diagnosis.LastKill;
 import io.tidemark.diagnosis.LeaderLog;
 import io.tidemark.diagnosis.Links;
 import io.tidemark.diagnosis.Moment;
@@ -301,7 +302,13 @@ final class EvidenceCollector {
                                 .filter(event -> event.kind() == Kind.FAULT
                                         && event.timestampMs() <= account.now().timeMs()))
                 .toList());
-        Failure failure = new Failure(symptom, testStart, moment, facts, () -> ClusterAccount.of(cluster));
+        Failure failure = new Failure(
+                symptom,
+                testStart,
+                LastKill.since(cluster, testStart.nanos()),
+                moment,
+                facts,
+                () -> ClusterAccount.of(cluster));
         links = failure.links();
         List<LoggedError> errors = ClusterAccount.errors(cluster).since(testStart.nanos());
         errors.forEach(error -> KnownSecrets.noteText(error.quote() + "\n" + error.context()));

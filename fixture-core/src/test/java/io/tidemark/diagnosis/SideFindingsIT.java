@@ -12,6 +12,7 @@ import io.tidemark.evidence.Evidence;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -137,6 +138,7 @@ class SideFindingsIT {
         Failure failure = new Failure(
                 Symptom.of(TOO_FEW),
                 start,
+                Optional.empty(),
                 new Moment(facts.account, facts.partitions, Set.of(), List.of(), Map.of(), Map.of()),
                 facts,
                 () -> ClusterAccount.of(scene.cluster()));

@@ -40,7 +40,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  *
  * <p>An assertion on a topic that one more record can make false, such as {@code hasValues} or {@code hasRecords}, is checked again
  * when the restarted application has finished its work. One that the test outdates by more input waits for that application
- * before the test goes on. Other assertions, also those on a list that the test has read from a topic, run only once.
+ * before the test goes on. An assertion on the end of a partition, such as {@code hasHighWatermark}, then fails if there are more
+ * committed records than fit below that offset. Other assertions, also those on a list that the test has read from a topic, run only once.
  *
  * <p>To check a database, empty its tables at the start of the test, because the test runs many times. Before you read them, wait for
  * the offset commit with {@code cluster.group(id).awaitCommitted}. Otherwise the test may pass before a row is written for the second

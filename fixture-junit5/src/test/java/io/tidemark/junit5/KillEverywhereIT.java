@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
+import io.tidemark.assertions.TidemarkAssertions;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
 import java.time.Duration;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -39,8 +41,33 @@ class KillEverywhereIT {
         void ordersAreBilled(Cluster cluster, Producer<String, String> orders, TestedApplication application)
                 throws Exception {
             orders.send(new ProducerRecord<>("orders", "order-0")).get();
-            application.start(CommitsFirst::new);
+            application.start(servers -> new Billing(servers, true));
             cluster.group("billing").awaitCommitted("orders", 0, 1, Duration.ofSeconds(60));
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void failureBeginsWithTheKillAndDoesNotAdviseToCommitBeforeIt() {
+        Throwable failure = InnerRun.of(BilledTwice.class).failure();
+
+        assertThat(failure).hasMessageStartingWith("killed after PRODUCE 1").hasMessageContaining("high watermark");
+        assertThat(failure.getSuppressed())
+                .noneMatch(evidence -> evidence.toString().contains("before closing"));
+    }
+
+    @KafkaCluster(
+            shared = true,
+            topics = {@Topic(name = "orders"), @Topic(name = "bills")})
+    static class BilledTwice {
+        @KillEverywhere(client = "billing")
+        void orderIsBilledOnce(Cluster cluster, Producer<String, String> orders, TestedApplication application)
+                throws Exception {
+            orders.send(new ProducerRecord<>("orders", "order-0")).get();
+            application.start(servers -> new Billing(servers, false));
+            TidemarkAssertions.assertThat(cluster.partition("bills", 0))
+                    .eventually()
+                    .hasHighWatermark(1);
         }
     }
 
@@ -129,13 +156,15 @@ class KillEverywhereIT {
                 new StringSerializer());
     }
 
-    /** Bills orders, but commits their offsets first. */
-    private static final class CommitsFirst implements AutoCloseable {
+    /** Bills orders, and commits their offsets before or after that. */
+    private static final class Billing implements AutoCloseable {
         private final String servers;
-        private final Thread thread = new Thread(this::run, "commits-first");
+        private final Thread thread = new Thread(this::run, "billing");
+        private final boolean commitsFirst;
         private volatile boolean isClosed;
 
-        CommitsFirst(String servers) {
+        Billing(String servers, boolean commitsFirst) {
+            this.commitsFirst = commitsFirst;
             this.servers = servers;
             thread.start();
         }
@@ -153,11 +182,15 @@ class KillEverywhereIT {
                 orders.subscribe(List.of("orders"));
                 while (!isClosed) {
                     ConsumerRecords<String, String> polled = orders.poll(Duration.ofMillis(50));
-                    if (!polled.isEmpty()) {
+                    if (commitsFirst && !polled.isEmpty()) {
                         orders.commitSync();
                     }
                     for (ConsumerRecord<String, String> order : polled) {
                         bills.send(new ProducerRecord<>("bills", order.value()));
+                    }
+                    if (!commitsFirst && !polled.isEmpty()) {
+                        bills.flush();
+                        orders.commitSync();
                     }
                 }
             } catch (KafkaException e) {

@@ -19,6 +19,7 @@ import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.judge.report.Moment;
 import io.tidemark.chaos.judge.report.TrialResult;
 import io.tidemark.chaos.judge.report.TrialResult.Outcome;
+import io.tidemark.diagnosis.LastKill;
 import io.tidemark.spi.TestRun;
 import io.tidemark.waiting.Interruption;
 import io.tidemark.waiting.Wait;
@@ -132,6 +133,9 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
         FaultInjector injector =
                 new FaultInjector(cluster, instances, traffic, new SupervisedWaits(cluster::requireNoHalt), this);
         trigger = Optional.of(injector.arm(trial, hit -> {
+            if (trial.isKill()) {
+                LastKill.note(cluster);
+            }
             InstanceActivity victim = traffic.of(hit.instance());
             hadPolled = victim.group().hasPolled();
             hadInput = victim.hasFetched();

@@ -5,6 +5,7 @@ import io.tidemark.ClusterAccount;
 import io.tidemark.RunningTests;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.diagnosis.FailedAssertions;
+import io.tidemark.diagnosis.LastKill;
 import io.tidemark.diagnosis.LastVerdict;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.evidence.EvidenceBrief;
@@ -254,7 +255,10 @@ public final class FailureEvidence implements Consumer<Cluster> {
                     + (verdict.page().isEmpty() ? "" : "The page of the verdict is " + verdict.page() + "\n")
                     + write(evidence, cluster, fileName).text();
         }
-        cause = cause.or(() -> EvidenceBrief.causeOf(evidence));
+        // The failure of a kill test begins with the kill, which is its cause.
+        if (LastKill.since(cluster, startNanos()).isEmpty()) {
+            cause = cause.or(() -> EvidenceBrief.causeOf(evidence));
+        }
         String findings = evidence.findings();
         if (number > 0
                 && !closed.isEmpty()
