@@ -112,8 +112,9 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
     }
 
     /**
-     * Verifies that the group has no committed offset for a partition. Passes until the first commit. If the partition does not
-     * exist, the test may still create it. If it never does, the test fails at its end.
+     * Verifies that the group has no committed offset for a partition. Passes from the creation of the group, usually by its first
+     * member, until its first commit there. Fails if the group does not exist; {@link #doesNotExist()} checks that. If the partition
+     * does not exist, the test may still create it. If it never does, the test fails at its end.
      */
     public GroupAssert hasNotCommitted(String topic, int partition) {
         String name = topic + "-" + partition;

@@ -64,7 +64,8 @@ final class SettingCheck {
         if (!known.contains(name)) {
             KnownNames.oneTypoFrom(known, name).ifPresent(meant -> {
                 throw new IllegalArgumentException("The " + client + " has the setting [" + name
-                        + "], which it would ignore; did you mean [" + meant + "]?");
+                        + "], which it would ignore; did you mean [" + meant + "]? If a serializer or another plugin"
+                        + " reads it, create the client yourself with cluster.clientConfig(), or rename the setting");
             });
         }
     }

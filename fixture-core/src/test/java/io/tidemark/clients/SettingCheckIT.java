@@ -46,12 +46,13 @@ class SettingCheckIT {
 
     @Test
     void aSettingThatIsOneTypoAwayFromAKnownOneIsRefused() {
-        assertThatThrownBy(() -> producer("ack", "1")).hasMessageEndingWith("did you mean [acks]?");
-        assertThatThrownBy(() -> producer("linger_ms", "1")).hasMessageEndingWith("did you mean [linger.ms]?");
+        assertThatThrownBy(() -> producer("ack", "1"))
+                .hasMessageContainingAll("did you mean [acks]?", "cluster.clientConfig()");
+        assertThatThrownBy(() -> producer("linger_ms", "1")).hasMessageContaining("did you mean [linger.ms]?");
         assertThatThrownBy(() -> cluster.clients()
                         .consumer(String.class, String.class, Map.of("isolation.levle", "read_committed")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageEndingWith("did you mean [isolation.level]?");
+                .hasMessageContaining("did you mean [isolation.level]?");
     }
 
     @Test
