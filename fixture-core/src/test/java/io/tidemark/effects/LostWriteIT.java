@@ -52,6 +52,19 @@ class LostWriteIT {
     }
 
     @Test
+    void droppedWriteStaysLostThoughAnotherTopicGetsItsValue() {
+        cluster.createTopic("copies", topic -> {});
+        Producer<String, String> copies = cluster.clients().producer(String.class, String.class);
+        mailAnOrder(0, true, () -> {
+            copies.send(new ProducerRecord<>("copies", "order-1"));
+            copies.flush();
+        });
+
+        assertThat(cluster.topic("mail").readCommittedRecords()).isEmpty();
+        assertThat(habits.end().of(Judgement.Kind.RISK)).anyMatch(risk -> risk.contains("went to copies"));
+    }
+
+    @Test
     void applicationThatRetriesStillGetsItsRecordAgain() {
         mailAnOrder(10, true);
 
@@ -59,6 +72,10 @@ class LostWriteIT {
     }
 
     private void mailAnOrder(int retries, boolean flushes) {
+        mailAnOrder(retries, flushes, () -> {});
+    }
+
+    private void mailAnOrder(int retries, boolean flushes, Runnable beforeCommit) {
         Consumer<String, String> orders = cluster.clients()
                 .consumer(
                         String.class,
@@ -80,6 +97,7 @@ class LostWriteIT {
                         }
                         try {
                             if (!polled.isEmpty()) {
+                                beforeCommit.run();
                                 orders.commitSync();
                             }
                         } catch (CommitFailedException | RebalanceInProgressException e) {
