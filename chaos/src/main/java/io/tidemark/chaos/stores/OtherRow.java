@@ -47,6 +47,21 @@ record OtherRow(@Nullable Map<String, String> found, Set<String> cells, boolean 
                         || !Collections.disjoint(cells, change.changedCells()));
     }
 
+    /**
+     * Returns true if a row differs from that of the test only in cells that they have changed, and no undo has.
+     *
+     * @param computed the columns that follow from others
+     */
+    boolean explains(RowChange sinceTest, Optional<RowChange> undone, Set<String> computed) {
+        Set<String> differing = new HashSet<>(sinceTest.changedCells());
+        differing.removeAll(computed);
+        return sinceTest.after() != null
+                && !wasDeleted
+                && cells.containsAll(differing)
+                && Collections.disjoint(
+                        differing, undone.map(RowChange::changedCells).orElse(Set.of()));
+    }
+
     /** Returns the row of the test, with the current value in each cell that they have changed. */
     Map<String, String> merged(Map<String, String> ofTest, Map<String, String> now) {
         Map<String, String> row = new HashMap<>(ofTest);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -21,7 +22,7 @@ final class OtherSessions {
     private final Map<Object, Predicate<RowChange>> runningCalls = new HashMap<>();
 
     /** By the addresses of the rows. */
-    private final Map<List<String>, OtherRow> written = new HashMap<>();
+    private final Map<List<String>, OtherRow> written = new ConcurrentHashMap<>();
 
     /** Tells what has changed in a store between two moments. */
     interface Watch {
@@ -119,8 +120,8 @@ final class OtherSessions {
         return written.containsKey(change.address());
     }
 
-    /** Returns what somebody else has done to the row of this change. */
-    synchronized Optional<OtherRow> rowOf(RowChange change) {
+    /** Returns what somebody else has done to the row of this change. It does not wait, because a restore may hang when the JVM exits. */
+    Optional<OtherRow> rowOf(RowChange change) {
         return Optional.ofNullable(written.get(change.address()));
     }
 

@@ -323,6 +323,10 @@ final class RedisReplays implements StoreReplays<State> {
         }
         sentences.add(0, store.differences(differences, change -> ""));
         rescue(differences.stream()
+                        .filter(change -> others.rowOf(change)
+                                .filter(other ->
+                                        other.explains(change, Optional.ofNullable(undone.get(change.id())), Set.of()))
+                                .isEmpty())
                         .map(RowChange::id)
                         .filter(key -> mayHaveWrittenAny || written.contains(key) || taken.contains(key)))
                 .map(RescueFile::sentence)

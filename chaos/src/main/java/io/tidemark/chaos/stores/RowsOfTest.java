@@ -14,11 +14,13 @@ import java.util.stream.Stream;
 final class RowsOfTest {
     private final SqlDatabase store;
     private final RowStatements sql;
+    private final OtherSessions others;
     private final Set<List<String>> changedByTest;
     /** What the undos have done to each row, as a change since the end of the test, by its address. */
     private final Map<List<String>, RowChange> taken = new ConcurrentHashMap<>();
 
-    RowsOfTest(SqlDatabase store, SqlDialect dialect, List<RowChange> ownRun) {
+    RowsOfTest(SqlDatabase store, SqlDialect dialect, List<RowChange> ownRun, OtherSessions others) {
+        this.others = others;
         this.changedByTest = RowChange.addressesOf(ownRun);
         this.store = store;
         this.sql = new RowStatements(dialect);
@@ -38,8 +40,16 @@ final class RowsOfTest {
         return Optional.ofNullable(taken.get(change.address()));
     }
 
+    /** Leaves out a row that differs only in the columns of somebody else, whose values the test's row would wipe. */
     private Stream<RowChange> lackingIn(SqlState state) {
-        return store.end().changesTo(state).stream().filter(change -> change.before() != null);
+        return store.end().changesTo(state).stream()
+                .filter(change -> change.before() != null)
+                .filter(change -> others.rowOf(change)
+                        .filter(other -> other.explains(
+                                change,
+                                undoOf(change),
+                                store.end().shapeOf(change.table()).computed()))
+                        .isEmpty());
     }
 
     /**

@@ -69,7 +69,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
         this.others = new OtherSessions(watch);
         this.terms = terms;
         this.scope = new SqlScope(store::nameOf, ownRun);
-        this.rowsOfTest = new RowsOfTest(store, session.retrying("Reading", session::dialect), ownRun);
+        this.rowsOfTest = new RowsOfTest(store, session.retrying("Reading", session::dialect), ownRun, others);
         this.stubTables = new StubTables(ownRun, store::nameOf, terms.waived());
         this.target = store.end();
         this.left = store.end();

@@ -593,6 +593,19 @@ abstract class DatabaseRestores {
     }
 
     @Test
+    void noFileWouldWipeAnotherColumnWhoseFirstChangeWasNotNoticed() throws Exception {
+        ownRun(pay()[1]);
+        replay(pay()[1]);
+        LongConsumer done = announce("db", pay()[1]);
+        run(pay()[1], "update account set version = 1 where id = 'c-7'");
+        done.accept(1);
+        run("update account set version = 2 where id = 'c-7'");
+
+        assertThat(RescueFiles.take(catchThrowable(stores::finish))).isEmpty();
+        assertThat(rows("account")).containsExactly("c-7 30 2", "c-8 5 0");
+    }
+
+    @Test
     void otherColumnOfTheSameRowStaysAndNoFurtherWriteFollows() throws Exception {
         run("alter table account add total int generated always as (balance + version)" + stored());
         ownRun(pay());
@@ -602,7 +615,7 @@ abstract class DatabaseRestores {
 
         assertThatThrownBy(() -> replay(pay()[1])).hasMessageContaining("Somebody else");
 
-        RescueFiles.take(catchThrowable(stores::finish));
+        assertThat(RescueFiles.take(catchThrowable(stores::finish))).isEmpty();
         assertThat(rows("account")).containsExactly("c-7 30 1000 1030", "c-8 5 0 5");
         assertThat(stores.conflict()).isEmpty();
     }

@@ -213,7 +213,7 @@ class RedisRestoresIT {
         redis.zadd("ranks", 2, "bob");
         redis.srem("paid", "o-0");
 
-        RescueFiles.take(catchThrowable(stores::finish));
+        assertThat(RescueFiles.take(catchThrowable(stores::finish))).isEmpty();
 
         assertThat(redis.hgetAll("account")).isEqualTo(Map.of("balance", "30", "credit", "1000"));
         assertThat(redis.zmscore("ranks", "ann", "bob")).containsExactly(1.5, 2.0);
