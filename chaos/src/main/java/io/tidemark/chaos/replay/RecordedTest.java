@@ -121,7 +121,7 @@ final class RecordedTest implements TestReplayer.Recording {
         String name = test.name().replaceFirst("^([a-z_][^.]*\\.)+(?=.*\\.)", "");
         String obstacle = obstacle();
         if (!obstacle.isEmpty()) {
-            return new TestReport(name, List.of(), obstacle, "");
+            return new TestReport(name, List.of(), obstacle, false, "");
         }
         try (RunOutput output = new RunOutput(() -> ClusterSecrets.of(cluster), test::name);
                 ReplayProgress progress = new ReplayProgress(name, output::print)) {
@@ -138,7 +138,7 @@ final class RecordedTest implements TestReplayer.Recording {
                                     report.result(), test.demands().orElse(NONE), isStrict),
                             secrets -> TestPage.of(report, secrets))
                     .page();
-            return new TestReport(name, report.bursts(), report.obstacle(), page);
+            return new TestReport(name, report.bursts(), report.obstacle(), report.hasSentInput(), page);
         }
     }
 

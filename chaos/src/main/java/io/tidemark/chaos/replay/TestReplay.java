@@ -75,6 +75,7 @@ final class TestReplay {
     private final List<BurstResult> results = new ArrayList<>();
     private final List<BurstReport> reports = new ArrayList<>();
     private final IneffectiveInput ineffective = new IneffectiveInput();
+    private boolean hasSentInput;
 
     /** @param firstTests the first test of the run that has caused each set of steps */
     TestReplay(
@@ -139,7 +140,7 @@ final class TestReplay {
             obstacle = "its application reads none of the records that it sends";
         }
         reports.removeIf(report -> results.stream().noneMatch(result -> result == report.seen()));
-        return new TestReport(name, reports, obstacle, "");
+        return new TestReport(name, reports, obstacle, hasSentInput, "");
     }
 
     private interface Finish extends AutoCloseable {
@@ -199,6 +200,7 @@ final class TestReplay {
         try (Finish unused = unproxied::requireNone) {
             playBursts(name, records, timeline, recording, folder, environment, unproxied);
         } finally {
+            hasSentInput = unproxied.hasSentInput();
             unproxied.addTo(results, ignored, storeChanges.writtenAtStart());
         }
         ineffective.removeFrom(results);

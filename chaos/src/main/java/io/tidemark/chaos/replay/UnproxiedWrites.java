@@ -58,6 +58,10 @@ final class UnproxiedWrites {
         isUnchecked = true;
     }
 
+    boolean hasSentInput() {
+        return hasSentInput;
+    }
+
     /** Ends a replay that runs. A server of the run may be the instance's own, so it counts only when that has ended. */
     void requireNoneOutsideRun() {
         require(server -> !server.isLocal() || !new RunServers().isInProcess(server.socketAddress()));
@@ -124,7 +128,8 @@ final class UnproxiedWrites {
     static String withRemedy(Question unseen, boolean isOfSpring) {
         String howToRoute = isOfSpring
                 ? "add -Dtidemark.route.<any name>=<the property with that address>"
-                : "start it with startPipeline, and give it the address from instance.addressOf(name, host, port)";
+                : "give each of its clients an address from the instance of startPipeline: instance.jdbcUrl(name, url) for a database,"
+                        + " and instance.addressOf(name, host, port) for another service";
         return unseen.seen().replace(Bypasses.HOW_TO_ROUTE, howToRoute) + UnseenCauses.orIgnore(unseen.difference());
     }
 }

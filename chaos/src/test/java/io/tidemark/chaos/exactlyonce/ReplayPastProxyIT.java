@@ -10,15 +10,22 @@ import io.tidemark.chaos.judge.replay.TestResult;
 import io.tidemark.spi.TestReplayer;
 import io.tidemark.spi.TestReplayer.Demands;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -43,6 +50,7 @@ class ReplayPastProxyIT {
     private Optional<Demands> demands = Optional.empty();
     private Runnable atStart = () -> {};
     private Runnable inTest = () -> {};
+    private Consumer<Pipeline.Instance> routes = instance -> {};
 
     private interface Work {
         void run() throws Exception;
@@ -88,6 +96,51 @@ class ReplayPastProxyIT {
         assertThatThrownBy(cluster::close)
                 .hasMessageContainingAll(
                         "may have changed", "localhost:" + bank.address().getPort());
+    }
+
+    @Test
+    void endsAtOnceAndFailsIfASharedPoolWritesToTheRealAddressOfARoutedService() throws Exception {
+        routes = instance ->
+                instance.addressOf("bank", "localhost", bank.address().getPort());
+        ExecutorService shared = Executors.newSingleThreadExecutor();
+        try {
+            shared.submit(() -> {}).get();
+
+            assertThat(replay(() -> shared.submit(() -> bank.call()).get()).obstacle())
+                    .contains("may have changed");
+            assertThat(bank.requests()).isEqualTo(2);
+            assertThatThrownBy(cluster::close).hasMessageContaining("may have changed");
+        } finally {
+            shared.shutdownNow();
+        }
+    }
+
+    @Test
+    void pollingTheServerToWhichAStubWritesIsNoObstacle() throws Exception {
+        ExecutorService ofStub = Executors.newSingleThreadExecutor();
+        try (ServerSocket stub = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ofStub.execute(() -> {
+                while (!stub.isClosed()) {
+                    try (Socket caller = stub.accept()) {
+                        if (caller.getInputStream().read() >= 0) {
+                            bank.call();
+                            caller.getOutputStream().write(1);
+                        }
+                    } catch (IOException e) {
+                        // The stub is closed.
+                    }
+                }
+            });
+            AtomicReference<InetSocketAddress> route = new AtomicReference<>();
+            routes = instance -> route.set(instance.addressOf("stub", "localhost", stub.getLocalPort()));
+            inTest = () -> CompletableFuture.runAsync(bank::call, task -> new Thread(task, "poller").start())
+                    .join();
+
+            assertThat(replay(() -> CountingServer.call(route.get())).obstacle())
+                    .contains(LAST_START);
+        } finally {
+            ofStub.shutdownNow();
+        }
     }
 
     @Test
@@ -140,6 +193,7 @@ class ReplayPastProxyIT {
                 throw new IllegalStateException(LAST_START);
             }
             atStart.run();
+            routes.accept(instance);
             Pipeline.Instance ofOrders = new Pipeline.Instance(
                     instance.number(),
                     instance.bootstrapServers(),

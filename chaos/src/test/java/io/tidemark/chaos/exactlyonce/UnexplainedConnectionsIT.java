@@ -15,6 +15,8 @@ import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class UnexplainedConnectionsIT {
     private final CountingServer mail = new CountingServer();
     private final ExecutorService shared = Executors.newSingleThreadExecutor(task -> new Thread(task, "shared pool"));
+    private final List<String> billed = new CopyOnWriteArrayList<>();
     private final Cluster cluster = Cluster.builder()
             .brokers(1)
             .config("group.min.session.timeout.ms", "500")
@@ -82,6 +85,26 @@ class UnexplainedConnectionsIT {
                 .singleElement()
                 .asString()
                 .contains(mail.address().getPort() + " (thread shared pool)");
+    }
+
+    @Test
+    void asksAboutASharedPoolThatWritesToTheRealAddressOfARoutedService() throws Exception {
+        assertThat(questionsAlone(test(instance -> {
+                    CountingServer.call(route(instance, mail.address()));
+                    shared.submit(() -> mail.call()).get();
+                })))
+                .anyMatch(question -> question.contains(mail.address().getPort() + " (thread shared pool)"));
+    }
+
+    @Test
+    void asksNothingAboutAReaderThatUsesASharedPool() throws Exception {
+        ExactlyOnce test = test(instance -> CountingServer.call(route(instance, mail.address())))
+                .toSink(() -> {
+                    CompletableFuture.runAsync(mail::call, shared).join();
+                    return List.copyOf(billed);
+                });
+
+        assertThat(questionsAlone(test)).noneMatch(question -> question.contains("without the proxy"));
     }
 
     @Test
@@ -201,6 +224,7 @@ class UnexplainedConnectionsIT {
                             while (!started.isOver()) {
                                 for (var order : started.poll(consumer)) {
                                     forEachOrder.of(instance);
+                                    billed.add(order.value());
                                     producer.send(started.processed(order)).get();
                                 }
                                 consumer.commitSync();

@@ -56,7 +56,7 @@ class AdviceTest {
                 .contains("-Dtidemark.route.", "-Dtidemark.replay.ignoring=\"connections to a\"")
                 .doesNotContain("instance.addressOf", "SpringBootPipeline");
         assertThat(UnproxiedWrites.withRemedy(bypass, false))
-                .contains("instance.addressOf")
-                .doesNotContain("tidemark.route");
+                .contains("instance.addressOf", "instance.jdbcUrl")
+                .doesNotContain("tidemark.route", "start it with");
     }
 }

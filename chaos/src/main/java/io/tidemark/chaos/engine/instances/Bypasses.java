@@ -29,8 +29,9 @@ public final class Bypasses implements RunScope.Part {
     public static final String CHANNEL_STREAMS = "writes past the proxy with SocketChannel.socket()";
 
     /** Ends what a question has seen. A replay has other means. */
-    public static final String HOW_TO_ROUTE = "give it the address from instance.addressOf(name, host, port), or pass"
-            + " \"tidemark.route.<name>=<property with the address>\" to SpringBootPipeline";
+    public static final String HOW_TO_ROUTE =
+            "give it instance.jdbcUrl(name, url) for a database and instance.addressOf(name, host, port) for another service, or pass"
+                    + " \"tidemark.route.<name>=<property with the address>\" to SpringBootPipeline";
 
     private static final String IS_HARMLESS = "Is it harmless if a fault loses or repeats these requests?";
 

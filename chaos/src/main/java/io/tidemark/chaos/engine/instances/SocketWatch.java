@@ -48,7 +48,9 @@ import org.jspecify.annotations.Nullable;
  *   <tr><td>a thread of the fixture, of a test or of its instances, or one that answers callers, as in a stub<td>not the application's
  *   <tr><td>any other thread, such as that of a shared pool<td>the application's if the writes to that server {@linkplain Reactions react}
  *       to its input. While no other test runs, it is enough that a task with code of the project writes there, and nobody does while the
- *       application has no input. The real address of a routed service is left to the test
+ *       application has no input
+ *   <tr><td>such a thread, at the real address of a routed service<td>the test uses that address too. So only tasks with code of the project
+ *       count, not before the test of a replay has ended, and only if none has written there before the first input
  * </table>
  */
 public final class SocketWatch implements AutoCloseable {
@@ -91,7 +93,15 @@ public final class SocketWatch implements AutoCloseable {
 
     private static final class Writes {
         final List<Instant> times = new ArrayList<>();
-        boolean isOfTask;
+        /** Those among them at which a pool has run a task with code of the project. */
+        final Set<Instant> ofTasks = new HashSet<>();
+
+        Writes only(Predicate<Instant> counts) {
+            Writes some = new Writes();
+            times.stream().filter(counts).forEach(some.times::add);
+            some.times.stream().filter(ofTasks::contains).forEach(some.ofTasks::add);
+            return some;
+        }
     }
 
     /** Call it in the thread of the test. */
@@ -198,19 +208,27 @@ public final class SocketWatch implements AutoCloseable {
         connections.forEach((connection, writes) -> {
             if (isOfApplication(connection, writes)) {
                 shown.add(new Bypass(connection.peer(), connection.thread().name()));
-            } else if (!connection.peer().isAmong(routed) && !tests.include(connection.thread())) {
-                ofSharedThreads
-                        .computeIfAbsent(connection.peer(), first -> new LinkedHashMap<>())
-                        .put(connection.thread(), afterItsInstance(connection.thread(), writes));
+            } else if (!tests.include(connection.thread())) {
+                Writes open = notOfTest(connection, afterItsInstance(connection.thread(), writes));
+                if (!open.times.isEmpty()) {
+                    ofSharedThreads
+                            .computeIfAbsent(connection.peer(), first -> new LinkedHashMap<>())
+                            .put(connection.thread(), open);
+                }
             }
         });
         NavigableSet<Instant> inputs = new TreeSet<>(inTest.inputs());
         instances.forEach(instance -> inputs.addAll(instance.activity.inputs()));
         ofSharedThreads.forEach((peer, writers) -> {
-            if (followInput(writers, inputs) && !isOfAnyCluster(peer) && isServer.test(peer)) {
-                writers.keySet().stream()
-                        .filter(thread -> !answersCallers(thread, isServer))
-                        .forEach(thread -> shown.add(new Bypass(peer, thread.name())));
+            // Finding the threads of stubs opens connections, so it needs a suspicion.
+            if ((handedOver(writers).isPresent() || chanceOf(writers.values(), inputs) < MAX_CHANCE)
+                    && !isOfAnyCluster(peer)
+                    && isServer.test(peer)) {
+                writers.keySet()
+                        .removeIf(thread -> peer.isAmong(routed)
+                                ? worksForStub(thread, isServer)
+                                : answersCallers(thread, isServer));
+                followerOfInput(peer, writers, inputs).ifPresent(thread -> shown.add(new Bypass(peer, thread.name())));
             }
         });
         Map<String, Bypass> found = new TreeMap<>();
@@ -235,12 +253,20 @@ public final class SocketWatch implements AutoCloseable {
                         instances.stream(), concurrent.others().stream().flatMap(run -> run.instances().stream()))
                 .filter(instance -> instance.owns(thread))
                 .toList();
-        Writes later = new Writes();
-        later.isOfTask = all.isOfTask;
-        all.times.stream()
-                .filter(time -> starters.stream().allMatch(starter -> starter.hasEndedAt(time)))
-                .forEach(later.times::add);
-        return later;
+        return all.only(time -> starters.stream().allMatch(starter -> starter.hasEndedAt(time)));
+    }
+
+    /**
+     * Leaves out the test's own use of a routed service: all that its method sends, the threads that its callbacks and other tests start, and
+     * what libraries send by themselves, as a connection pool does.
+     */
+    private Writes notOfTest(Connection connection, Writes all) {
+        if (!connection.peer().isAmong(routed)) {
+            return all;
+        }
+        return tests.haveStarted(connection.thread(), endOfTest.orElseGet(this::firstStart))
+                ? new Writes()
+                : all.only(time -> all.ofTasks.contains(time) && !isInTest(time));
     }
 
     private void read() {
@@ -277,7 +303,9 @@ public final class SocketWatch implements AutoCloseable {
         if (peer.port() > 0 && !(fixturePorts.contains(peer.port()) && peer.isLocal())) {
             Writes writes = connections.computeIfAbsent(new Connection(write.thread(), peer), first -> new Writes());
             writes.times.add(write.time());
-            writes.isOfTask = writes.isOfTask || write.isOfTask().getAsBoolean();
+            if (write.isOfTask().getAsBoolean()) {
+                writes.ofTasks.add(write.time());
+            }
         }
     }
 
@@ -302,25 +330,52 @@ public final class SocketWatch implements AutoCloseable {
                         !owner.mayReach(peer, routed) && writes.times.stream().anyMatch(owner::isRunningAt));
     }
 
-    private boolean followInput(Map<Writer, Writes> writers, NavigableSet<Instant> inputs) {
+    /** Returns the thread with the best evidence of its own, if the writes to a server follow the input. */
+    private Optional<Writer> followerOfInput(Peer server, Map<Writer, Writes> writers, NavigableSet<Instant> inputs) {
+        NavigableSet<Instant> times = timesOf(writers.values());
+        double chance = chanceOf(writers.values(), inputs);
+        Optional<Writer> ofTask = handedOver(writers);
+        if (ofTask.isPresent()
+                && (!tests.areParallel() || chance < MAX_CHANCE_OF_TASKS)
+                && times.stream().allMatch(this::hasInputAt)) {
+            return ofTask;
+        }
+        // The callbacks of a test keep the rhythm of the input too, but they begin before it.
+        if (chance >= MAX_CHANCE || (server.isAmong(routed) && !hasInputAt(times.first()))) {
+            return Optional.empty();
+        }
+        return writers.entrySet().stream()
+                .min(Comparator.comparingDouble(one -> chanceOf(List.of(one.getValue()), inputs)))
+                .map(Map.Entry::getKey);
+    }
+
+    private double chanceOf(Collection<Writes> writes, NavigableSet<Instant> inputs) {
+        return Reactions.chanceOfCoincidence(since, inputs, timesOf(writes));
+    }
+
+    private static NavigableSet<Instant> timesOf(Collection<Writes> writes) {
         NavigableSet<Instant> times = new TreeSet<>();
-        writers.values().forEach(writes -> times.addAll(writes.times));
-        double chance = Reactions.chanceOfCoincidence(since, inputs, times);
-        return chance < MAX_CHANCE
-                || ((!tests.areParallel() || chance < MAX_CHANCE_OF_TASKS)
-                        && writers.entrySet().stream().anyMatch(one -> isHandedOver(one.getKey(), one.getValue()))
-                        && times.stream().allMatch(this::hasInputAt));
+        writes.forEach(one -> times.addAll(one.times));
+        return times;
+    }
+
+    private Optional<Writer> handedOver(Map<Writer, Writes> writers) {
+        return writers.entrySet().stream()
+                .filter(one -> isHandedOver(one.getKey(), one.getValue()))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 
     /** Returns true for the tasks of a pool that the test has not started beside the running application. */
     private boolean isHandedOver(Writer thread, Writes writes) {
-        Instant firstStart = isOfFramework || instances.isEmpty() ? since : instances.get(0).created;
-        boolean isOfTest = tests.haveStarted(thread, firstStart);
-        return writes.isOfTask
-                && writes.times.stream()
-                        .filter(time ->
-                                !isOfTest || endOfTest.filter(time::isAfter).isPresent())
-                        .anyMatch(time -> instances.stream().noneMatch(one -> one.isStartingOrEndingAt(time)));
+        boolean isOfTest = tests.haveStarted(thread, firstStart());
+        return writes.ofTasks.stream()
+                .filter(time -> !isOfTest || endOfTest.filter(time::isAfter).isPresent())
+                .anyMatch(time -> instances.stream().noneMatch(one -> one.isStartingOrEndingAt(time)));
+    }
+
+    private Instant firstStart() {
+        return isOfFramework || instances.isEmpty() ? since : instances.get(0).created;
     }
 
     private boolean hasInputAt(Instant time) {
@@ -340,6 +395,16 @@ public final class SocketWatch implements AutoCloseable {
         return connections.keySet().stream()
                 .filter(connection -> connection.thread().equals(thread))
                 .anyMatch(connection -> !isServer.test(connection.peer()));
+    }
+
+    /** Also accepts a thread of a stub that has not answered yet, and one to which a stub hands its work. */
+    private boolean worksForStub(Writer thread, Predicate<Peer> isServer) {
+        return connections.keySet().stream()
+                .map(Connection::thread)
+                .distinct()
+                .filter(other -> TestThreads.areOfOnePool(thread, other) || tests.descendsFrom(thread, other))
+                .filter(other -> !tests.include(other))
+                .anyMatch(other -> answersCallers(other, isServer));
     }
 
     @Override

@@ -24,6 +24,16 @@ final class TestThreads {
         return thread.replaceFirst("\\d+$", "#");
     }
 
+    static boolean areOfOnePool(Writer one, Writer other) {
+        return poolOf(one.name()).equals(poolOf(other.name()));
+    }
+
+    /** Returns true if the other thread has started this one while the sockets were watched, also through further threads. */
+    boolean descendsFrom(Writer thread, Writer other) {
+        Start start = starts.get(thread.id());
+        return start != null && (start.parent().id() == other.id() || descendsFrom(start.parent(), other));
+    }
+
     /** Looks for other threads of the test runner. */
     void look() {
         areParallel |= Stream.of(InstanceThreads.allThreads())

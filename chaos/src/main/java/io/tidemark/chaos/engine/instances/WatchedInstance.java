@@ -41,6 +41,10 @@ public final class WatchedInstance {
     /** How the names of the threads of its HTTP clients begin. */
     private final Set<String> httpClients = ConcurrentHashMap.newKeySet();
 
+    /** The recorder may date the start of these after that of the instance. */
+    private final List<Long> earlierThreads =
+            Stream.of(InstanceThreads.allThreads()).map(Thread::getId).toList();
+
     private volatile long starterId = -1;
     /** The recorder dates the start of a thread when it first runs, which may be after the instance has started. */
     private volatile List<String> threadsAtStart = List.of();
@@ -129,6 +133,7 @@ public final class WatchedInstance {
         Matcher selector = HTTP_SELECTOR.matcher(start.thread().name());
         boolean isOfStart = start.parent().id() == starterId
                 && start.time().isAfter(created)
+                && !earlierThreads.contains(start.thread().id())
                 && (start.time().isBefore(from)
                         || threadsAtStart.contains(start.thread().name()));
         if (selector.matches() && (isOfStart || owns(start.parent()))) {

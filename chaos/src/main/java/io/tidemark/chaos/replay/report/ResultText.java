@@ -52,7 +52,10 @@ final class ResultText {
     }
 
     static String obstacleOf(TestReport test) {
-        return (test.bursts().isEmpty() ? "not replayed: " : "not replayed to its end: ") + test.obstacle();
+        return (!test.bursts().isEmpty()
+                        ? "not replayed to its end: "
+                        : test.hasSentInput() ? "stopped after its input was sent again: " : "not replayed: ")
+                + test.obstacle();
     }
 
     /** Returns the sentences that say why faults were left out. A test with an obstacle has the reason there. */

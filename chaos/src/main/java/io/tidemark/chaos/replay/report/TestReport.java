@@ -11,9 +11,10 @@ import java.util.Set;
  *
  * @param name the simple name of the test's class, and its method
  * @param obstacle why it was not replayed, or not to its end; else empty
+ * @param hasSentInput whether a replay has begun, also if it has no result
  * @param page the address of its page; empty if it has none
  */
-public record TestReport(String name, List<BurstReport> bursts, String obstacle, String page) {
+public record TestReport(String name, List<BurstReport> bursts, String obstacle, boolean hasSentInput, String page) {
     /** Returns the result under all kinds that were chosen. */
     public TestResult result() {
         return under(EnumSet.allOf(FaultKind.class));

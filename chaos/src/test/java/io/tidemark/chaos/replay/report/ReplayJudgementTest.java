@@ -60,11 +60,20 @@ class ReplayJudgementTest {
         return new SampleBurst().unseen(BILLS, "it varies").with(Extent.NOT_INJECTED, FaultKind.values());
     }
 
+    @Test
+    void aTestWhoseInputWasSentAgainIsNotCalledNotReplayed() {
+        assertThat(ResultText.obstacleOf(new TestReport("A.pays", List.of(), "why", true, "")))
+                .isEqualTo("stopped after its input was sent again: why");
+        assertThat(ResultText.obstacleOf(new TestReport("A.pays", List.of(), "why", false, "")))
+                .isEqualTo("not replayed: why");
+    }
+
     private static TestReport both(SampleBurst first, SampleBurst second) {
         return new TestReport(
                 "A.pays",
                 List.of(first.of("").bursts().get(0), second.of("").bursts().get(0)),
                 "",
+                true,
                 "");
     }
 

@@ -82,6 +82,6 @@ final class SampleBurst {
                 List.of(),
                 sameStepsAs);
         return new TestReport(
-                test, List.of(new BurstReport(result, extents, "the time is over", faults, Map.of())), "", "");
+                test, List.of(new BurstReport(result, extents, "the time is over", faults, Map.of())), "", true, "");
     }
 }
