@@ -247,7 +247,9 @@ final class GeneratedUndo {
                     .isPresent();
             assertThat(rescued)
                     .as("the file with the rows that are gone: %s. %s", gone, said)
-                    .hasSizeGreaterThanOrEqualTo(gone.size());
+                    .hasSizeGreaterThanOrEqualTo((int) gone.stream()
+                            .filter(row -> !differsOnlyInItsMark(row, after))
+                            .count());
             return Result.ROWS_LEFT_BESIDE_SECOND_WRITER;
         }
         assertThat(gone).as("gone. %s", said).isEmpty();
@@ -276,5 +278,12 @@ final class GeneratedUndo {
         others.stream().map(compared).forEach(rest::remove);
         rest.removeIf(ROW_OF_OTHER.asPredicate());
         return rest;
+    }
+
+    /** The mark is the last column of a payment. A statement in the file would wipe it. */
+    private static boolean differsOnlyInItsMark(String row, List<String> after) {
+        int mark = row.lastIndexOf(',') + 1;
+        return row.matches("(?i)INSERT INTO \\S*payment\\W.*,.*")
+                && after.stream().anyMatch(line -> line.startsWith(row.substring(0, mark)));
     }
 }
