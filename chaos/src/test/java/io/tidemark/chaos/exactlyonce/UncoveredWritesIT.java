@@ -2,6 +2,7 @@ package io.tidemark.chaos.exactlyonce;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.Conclusion;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +28,9 @@ class UncoveredWritesIT extends Bookshop {
             run(database, BOOK, order.value());
         });
 
-        assertThat(verdict.assertHolds().questions())
+        assertThat(verdict.conclusion()).isEqualTo(Conclusion.SHOWN_NOTHING);
+        assertThat(verdict.findings()).isEmpty();
+        assertThat(verdict.questions())
                 .extracting(OpenQuestion::difference)
                 .containsExactly("writes to the topic bills", "writes to ledger, seen at db");
     }
@@ -44,7 +47,9 @@ class UncoveredWritesIT extends Bookshop {
             }
         });
 
-        assertThat(verdict.assertHolds().questions())
+        assertThat(verdict.conclusion()).isEqualTo(Conclusion.SHOWN_NOTHING);
+        assertThat(verdict.findings()).isEmpty();
+        assertThat(verdict.questions())
                 .extracting(OpenQuestion::difference)
                 .containsExactly("dead letters in parked for inputs that have their output");
     }
@@ -66,7 +71,9 @@ class UncoveredWritesIT extends Bookshop {
             }
         });
 
-        assertThat(verdict.assertHolds().questions())
+        assertThat(verdict.conclusion()).isEqualTo(Conclusion.SHOWN_NOTHING);
+        assertThat(verdict.findings()).isEmpty();
+        assertThat(verdict.questions())
                 .extracting(OpenQuestion::difference)
                 .containsExactly("dead letters in parked without their record");
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.tidemark.chaos.engine.servers.NamedHosts;
 import io.tidemark.chaos.gateway.service.ServiceRequest;
 import io.tidemark.chaos.gateway.service.Witness;
 import io.tidemark.chaos.gateway.sql.Dialect;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What holds for each kind of database. Each test has a database of its own, in which it also plays the application. */
 abstract class DatabaseRestores {
-    final SavedStores stores = new SavedStores();
+    final SavedStores stores = new SavedStores(NamedHosts.parse("localhost"));
     final StoreGuard guard = StoreGuards.of(stores, new DatabaseLogins(Map.of()));
     final List<String> console = new ArrayList<>();
     final Set<String> waived = new HashSet<>();

@@ -3,6 +3,7 @@ package io.tidemark.chaos.stores;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.engine.servers.NamedHosts;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.judge.restore.Checkpoint;
@@ -40,7 +41,7 @@ final class GeneratedUndo {
     private final GeneratedStore store;
     private final Random random;
     private final Cluster cluster;
-    private final SavedStores stores = new SavedStores();
+    private final SavedStores stores = new SavedStores(NamedHosts.parse("localhost"));
     private final DatabaseLogins logins = new DatabaseLogins(Map.of());
     private final StoreGuard guard = StoreGuards.of(stores, logins);
     private final List<String> rowsOfOther = new ArrayList<>();

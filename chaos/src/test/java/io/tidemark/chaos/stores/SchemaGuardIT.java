@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.NeedsServers;
 import io.tidemark.chaos.engine.instances.H2Server;
+import io.tidemark.chaos.engine.servers.NamedHosts;
 import io.tidemark.chaos.gateway.Gateway;
 import io.tidemark.chaos.gateway.Gateways;
 import io.tidemark.chaos.gateway.sql.JdbcUrl;
@@ -36,7 +37,7 @@ class SchemaGuardIT {
     private final String name = "undo" + UUID.randomUUID().toString().substring(24);
     private final Cluster cluster = Cluster.builder().start();
     private final RunScope scope = new RunScope(cluster, true);
-    private final SavedStores stores = new SavedStores();
+    private final SavedStores stores = new SavedStores(NamedHosts.parse("localhost"));
     private final DatabaseLogins logins = new DatabaseLogins(Map.of());
     private final StoreGuard guard = StoreGuards.of(stores, logins);
     private final DatabaseServer server;
