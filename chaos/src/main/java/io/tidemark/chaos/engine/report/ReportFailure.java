@@ -19,12 +19,9 @@ public final class ReportFailure {
         List<String> parts = new ArrayList<>();
         parts.add(ConsoleWidth.fitted(report.conclusion() + ": " + whatFailed(report)));
         ReportEntry.allOf(report).forEach(entry -> parts.add(entry.text("")));
-        if (!report.violations().isEmpty()) {
-            report.suspicions().stream()
-                    .limit(MOST_SUSPICIONS)
-                    .forEach(
-                            one -> parts.add(ReportEntry.of("Suspected: " + one).text("")));
-        }
+        ReportText.suspicions(report).stream()
+                .limit(MOST_SUSPICIONS)
+                .forEach(one -> parts.add(ReportEntry.of("Suspected: " + one).text("")));
         parts.add(
                 report.page().isEmpty()
                         ? "No page was written, so the details follow.\n\n" + details.get()

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.engine.report;
 
-import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.judge.report.Cause;
 import io.tidemark.chaos.judge.report.Damage;
 import io.tidemark.chaos.judge.report.Exhibit;
@@ -74,7 +73,7 @@ public final class ReportPage {
                 report.questions().stream().map(ReportPage::question).collect(Collectors.joining()));
         section("Compared", list("", report.compared()));
         section("Set aside", list("", report.setAside()));
-        section("Suspected", report.conclusion() == Conclusion.BROKEN ? list("", report.suspicions()) : "");
+        section("Suspected", list("", ReportText.suspicions(report)));
         section("Faults and steps", new TrialTable(report, logs).html());
         if (!logs.isEmpty()) {
             out.append(Html.folded("The logs of the application", withLogs(logs.keySet())));

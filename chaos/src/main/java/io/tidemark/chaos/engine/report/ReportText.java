@@ -96,6 +96,11 @@ public final class ReportText {
         return violation.damage() + ": " + subject + violation.what().replaceFirst("(; it is only here)?:$", "");
     }
 
+    /** Returns what may explain a finding, or a run that has shown nothing. Beside questions alone, there is nothing to explain. */
+    static List<String> suspicions(Report report) {
+        return report.violations().isEmpty() && reasons(report).isEmpty() ? List.of() : report.suspicions();
+    }
+
     /** Returns why a verdict without findings does not hold, apart from its open questions; nothing if it does. */
     static List<String> reasons(Report report) {
         List<Gap> gaps = report.gaps(Gap.Kind.NOT_SHOWN);
