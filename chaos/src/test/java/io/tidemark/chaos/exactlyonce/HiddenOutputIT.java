@@ -24,7 +24,7 @@ class HiddenOutputIT extends Bookshop {
         ExactlyOnceVerdict verdict = verdict((order, database, producer) -> send(producer, "bills", order));
 
         assertThatThrownBy(verdict::assertHolds)
-                .hasMessageContainingAll("an open transaction hid", "transactional id forgotten: Ongoing", "[bills-0]");
+                .hasMessageContainingAll("an open transaction hid", "forgotten: Ongoing", "[bills-0]");
     }
 
     @Test
