@@ -115,7 +115,6 @@ final class GroupChecks {
             group.passesOnlyFor(lag, "hasLag", (it, records) -> it.hasLag(records));
             group.passesIf(lag == 0, "hasNoLag()", GroupAssert::hasNoLag);
         } else if (application.isSurelyMember()) {
-
             if (lag == 0) {
                 group.passes("hasNoLag()", GroupAssert::hasNoLag);
             } else {

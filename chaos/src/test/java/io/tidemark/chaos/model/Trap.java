@@ -6,6 +6,7 @@ import io.tidemark.chaos.model.Design.Reading;
 import io.tidemark.quiet.Obstacle;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.TopicPartition;
 
 /** A state in which offsets or metrics make a false statement look true, with one of the usual seeds that reaches it. */
 enum Trap {
@@ -41,8 +42,18 @@ enum Trap {
                         each.design.buffer() == Buffer.SPLIT && each.design.commits() == Commits.SYNC
                                 ? SPLIT_BATCH
                                 : null;
-                    case UNFINISHED -> each.hasOnlyAbortedInputLeft() ? ABORTED_INPUT : null;
+                    case UNFINISHED ->
+                        each.hasOnlyAbortedInputLeft() ? ABORTED_INPUT : looksDone(each) ? applications.lastLoss : null;
                     default -> null;
                 });
+    }
+
+    /** Returns true if the application has unfinished records, and its committed offsets are beyond all of them. */
+    private static boolean looksDone(Application application) {
+        return !application.uncommitted().isEmpty()
+                && application.uncommitted().stream()
+                        .allMatch(record -> record.offset()
+                                < application.committed.getOrDefault(
+                                        new TopicPartition(record.topic(), record.partition()), 0L));
     }
 }
