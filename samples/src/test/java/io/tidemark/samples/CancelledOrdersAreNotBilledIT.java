@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.tidemark.Cluster;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.settings.Habit;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -73,6 +75,7 @@ class CancelledOrdersAreNotBilledIT {
 
     @Test
     @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills")})
+    @WithoutHabits(Habit.REDELIVERY) // The list that stands for the database would store the order twice.
     void orderIsStoredWhenItIsProcessed(Cluster cluster, Producer<String, String> producer) throws Exception {
         Repository repository = new Repository();
         try (Billing billing = new Billing(cluster, repository.rows::add, new CountDownLatch(0))) {
