@@ -1,8 +1,8 @@
 package io.tidemark.chaos.numbered;
 
 import io.tidemark.Cluster;
-import io.tidemark.SilentKills;
 import io.tidemark.ClusterSecrets;
+import io.tidemark.SilentKills;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.chaos.engine.instances.Instances;
 import io.tidemark.chaos.engine.instances.LoggedExceptions;
