@@ -108,6 +108,7 @@ final class InheritedRecords {
                         log.logStartOffset(),
                         log.logEndOffset(),
                         log.loading(),
-                        log.followerLogEndOffsets()));
+                        log.followerLogEndOffsets(),
+                        ReplicaSnapshot.UNKNOWN_RECOVERY_POINT));
     }
 }

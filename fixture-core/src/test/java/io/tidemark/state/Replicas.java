@@ -31,6 +31,7 @@ public final class Replicas {
                 start,
                 end,
                 false,
-                Map.of());
+                Map.of(),
+                ReplicaSnapshot.UNKNOWN_RECOVERY_POINT);
     }
 }

@@ -87,7 +87,8 @@ public final class ReplicaOffsets {
                 // More may have been written since the first request.
                 Math.max(end.offset(), marks.highWatermark()),
                 leads && loading.isLoading(replica.partition(), end.leaderEpoch(), partitionCount),
-                Map.of());
+                Map.of(),
+                ReplicaSnapshot.UNKNOWN_RECOVERY_POINT);
     }
 
     private List<Assigned> assigned(MetadataReport metadata) {

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  * @param loading true if this node leads a partition of a coordinator's topic and has not finished loading its state
  * @param followerLogEndOffsets on the leader, the log end offset of each follower, by broker id, or -1 before its first
  *     fetch; empty on a follower
- * @param recoveryPoint all records below this offset are flushed; -1 if the node does not report it
+ * @param recoveryPoint all records below this offset are flushed; {@link #UNKNOWN_RECOVERY_POINT} if the node does not report it
  */
 @org.jetbrains.annotations.ApiStatus.Internal
 public record ReplicaSnapshot(
@@ -36,37 +36,11 @@ public record ReplicaSnapshot(
         boolean loading,
         Map<Integer, Long> followerLogEndOffsets,
         long recoveryPoint) {
+    public static final long UNKNOWN_RECOVERY_POINT = -1;
+
     public ReplicaSnapshot {
         isr = List.copyOf(isr);
         followerLogEndOffsets = Collections.unmodifiableMap(new TreeMap<>(followerLogEndOffsets));
-    }
-
-    /** Creates the state of a replica whose recovery point is unknown. */
-    public ReplicaSnapshot(
-            TopicPartition topicPartition,
-            Uuid topicId,
-            boolean isLeader,
-            int leaderEpoch,
-            List<Integer> isr,
-            long highWatermark,
-            long lastStableOffset,
-            long logStartOffset,
-            long logEndOffset,
-            boolean loading,
-            Map<Integer, Long> followerLogEndOffsets) {
-        this(
-                topicPartition,
-                topicId,
-                isLeader,
-                leaderEpoch,
-                isr,
-                highWatermark,
-                lastStableOffset,
-                logStartOffset,
-                logEndOffset,
-                loading,
-                followerLogEndOffsets,
-                -1);
     }
 
     /** Returns the same state of a leader that is still loading what it coordinates. */
