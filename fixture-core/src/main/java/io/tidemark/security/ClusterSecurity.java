@@ -78,7 +78,7 @@ public final class ClusterSecurity implements AutoCloseable {
     /** Warns on the console if the clients in this JVM lack a library for the cluster's login. */
     public void warnOfMissingLibraries() {
         if (security.mechanism().equals("OAUTHBEARER")) {
-            MissingLibraries.ofProject().warnOfTokenLogin(security.hasTokenServer());
+            MissingLibraries.ofProject().warnOfTokenLogin(hasTokenServer(security));
         }
     }
 
@@ -150,7 +150,7 @@ public final class ClusterSecurity implements AutoCloseable {
         for (String mechanism : SaslMechanisms.of(listener, properties, security.mechanism())) {
             String prefix = SaslMechanisms.prefix(listener) + mechanism.toLowerCase(Locale.ROOT) + ".";
             properties.putIfAbsent(prefix + "sasl.jaas.config", loginOfBroker(mechanism));
-            if (security.hasTokenServer() && mechanism.equals(security.mechanism())) {
+            if (hasTokenServer(security) && mechanism.equals(security.mechanism())) {
                 addTokenCheck(properties, prefix);
             }
         }
@@ -177,7 +177,7 @@ public final class ClusterSecurity implements AutoCloseable {
      * @throws IllegalStateException if the cluster has none
      */
     public synchronized void issueTokens(boolean isIssuing) {
-        if (!security.hasTokenServer()) {
+        if (!hasTokenServer(security)) {
             throw new IllegalStateException("A cluster with security " + security
                     + " has no OAuth server; start it with " + Security.OAUTHBEARER_SIGNED);
         }
@@ -336,21 +336,26 @@ public final class ClusterSecurity implements AutoCloseable {
         return config;
     }
 
+    /** Returns whether clients get their tokens from an OAuth server. */
+    private static boolean hasTokenServer(Security way) {
+        return way == Security.OAUTHBEARER_SIGNED || way == Security.OAUTHBEARER_SIGNED_TLS;
+    }
+
     private void addLogin(Map<String, String> config, Security way, String user, String password) {
         String credentials = "username=" + quoted(user) + " password=" + quoted(password);
-        if (way.mechanism().equals("OAUTHBEARER") && way.hasTokenServer() != security.hasTokenServer()) {
+        if (way.mechanism().equals("OAUTHBEARER") && hasTokenServer(way) != hasTokenServer(security)) {
             throw new IllegalArgumentException("A cluster with security " + security + " does not accept the tokens of "
                     + way + ": only one that is started with " + Security.OAUTHBEARER_SIGNED + " has signed tokens,"
                     + " and it has no others");
         }
-        if (way.hasTokenServer()) {
+        if (hasTokenServer(way)) {
             credentials = "clientId=" + quoted(user) + " clientSecret=" + quoted(password);
         } else if (way.mechanism().equals("OAUTHBEARER")) {
             credentials = "unsecuredLoginStringClaim_sub=" + quoted(user);
         }
         config.put("sasl.mechanism", way.mechanism());
         config.put("sasl.jaas.config", module(way.mechanism()) + " required " + credentials + ";");
-        if (way.hasTokenServer()) {
+        if (hasTokenServer(way)) {
             config.put("sasl.login.callback.handler.class", TOKEN_CLASSES + "LoginCallbackHandler");
             config.put("sasl.oauthbearer.token.endpoint.url", tokenServer().tokenUrl());
         }

@@ -82,11 +82,6 @@ public enum Security {
         return protocol.hasLogin() || this == MUTUAL_TLS;
     }
 
-    /** Returns whether clients get their tokens from an OAuth server. */
-    boolean hasTokenServer() {
-        return this == OAUTHBEARER_SIGNED || this == OAUTHBEARER_SIGNED_TLS;
-    }
-
     /** Returns whether the users are in the cluster's metadata. */
     public boolean isScram() {
         return mechanism.startsWith("SCRAM");

@@ -100,7 +100,7 @@ final class KafkaBeans {
                 config.keySet()
                         .removeIf(key -> key.toString().matches("(.*consumer|producer|admin)\\.bootstrap\\.servers"));
                 String state = environment.getProperty("spring.kafka.streams.state-dir");
-                if (state != null && environment.containsProperty(ReplayedContext.MARK)) {
+                if (state != null && environment.containsProperty(TestSetup.REPLAYED)) {
                     // The folder that the application names has the state after the test, and must keep it.
                     config.put("state.dir", state);
                 } else if (state != null) {

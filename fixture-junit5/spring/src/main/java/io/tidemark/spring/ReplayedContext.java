@@ -26,9 +26,6 @@ import org.springframework.util.ReflectionUtils;
 
 /** The context of a running Spring test, from whose configuration a replay starts instances. */
 record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext context) implements TestApplication {
-    /** A property that only the instances of a replay have. */
-    static final String MARK = "tidemark.replayed";
-
     static TestApplication of(Class<?> testClass) {
         return new ReplayedContext(testClass, TestSetup.contextOf(testClass));
     }
@@ -158,6 +155,6 @@ record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext contex
 
     @Override
     public Pipeline.Factory pipelines() {
-        return SpringBootPipeline.ofTest(testClass, MARK + "=true");
+        return SpringBootPipeline.ofTest(testClass, TestSetup.REPLAYED + "=true");
     }
 }

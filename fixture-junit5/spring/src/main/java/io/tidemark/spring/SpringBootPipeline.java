@@ -75,7 +75,7 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
     }
 
     private static InstanceProcess newProcess(Instance instance, Map<String, String> properties) {
-        return new InstanceProcess(instance, properties.containsKey(ReplayedContext.MARK));
+        return new InstanceProcess(instance, properties.containsKey(TestSetup.REPLAYED));
     }
 
     /**
@@ -219,7 +219,7 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
                 },
                 test.atStart());
         noteMockCalls = setup.watchMocks(started);
-        if (properties.containsKey(ReplayedContext.MARK)) {
+        if (properties.containsKey(TestSetup.REPLAYED)) {
             try {
                 setup.manualStarts.startIn(started);
             } catch (RuntimeException e) {

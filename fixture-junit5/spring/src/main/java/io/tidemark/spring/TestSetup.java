@@ -34,6 +34,9 @@ import org.springframework.util.StringUtils;
 
 /** Starts contexts from the configuration of a Spring test, whose own context is paused until the run ends. Thread-safe. */
 final class TestSetup implements SharedRun.Part {
+    /** A property that only the instances of a replay have. */
+    public static final String REPLAYED = "tidemark.replayed";
+
     private static final Logger LOG = LoggerFactory.getLogger(TestSetup.class);
 
     /** They start servers or compute properties, which the instances take from the test's context. */
