@@ -104,8 +104,8 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
           <testIncludes>
-            <testInclude>io/tidemark/backend/*Contract*.java</testInclude>
-            <testInclude>io/tidemark/backend/Abandoned*Containers*.java</testInclude>
+            <testInclude>io/tidemark/internal/nodes/backends/*Contract*.java</testInclude>
+            <testInclude>io/tidemark/internal/nodes/backends/Abandoned*Containers*.java</testInclude>
             <testInclude>io/tidemark/chaos/AnyBackend.java</testInclude>
             <testInclude>io/tidemark/chaos/BelowMinIsr.java</testInclude>
             <testInclude>io/tidemark/chaos/Needs.java</testInclude>

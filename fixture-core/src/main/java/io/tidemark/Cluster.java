@@ -1,13 +1,14 @@
 package io.tidemark;
 
-import io.tidemark.backend.Backend;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.Clients;
 import io.tidemark.clients.TargetCluster;
-import io.tidemark.errors.Closing;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.errors.Mistake;
-import io.tidemark.lifecycle.RunningCluster;
+import io.tidemark.internal.lifecycle.RunningCluster;
+import io.tidemark.internal.nodes.backends.Backend;
+import io.tidemark.internal.support.failures.Closing;
+import io.tidemark.internal.support.failures.Mistake;
+import io.tidemark.internal.support.waiting.Uninterrupted;
 import io.tidemark.requests.DeclaredObserver;
 import io.tidemark.requests.RequestRule;
 import io.tidemark.security.Security;
@@ -16,7 +17,6 @@ import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.HeldReplicas;
 import io.tidemark.settings.TopicSpec;
 import io.tidemark.state.PartitionState;
-import io.tidemark.waiting.Uninterrupted;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

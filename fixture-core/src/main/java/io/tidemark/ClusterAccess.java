@@ -5,9 +5,9 @@ import io.tidemark.broker.acl.AclOperation;
 import io.tidemark.broker.acl.Permission;
 import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.lifecycle.AclChanges;
-import io.tidemark.settings.AclSpec;
-import io.tidemark.waiting.Uninterrupted;
+import io.tidemark.internal.content.security.AclSpec;
+import io.tidemark.internal.lifecycle.AclChanges;
+import io.tidemark.internal.support.waiting.Uninterrupted;
 import java.util.List;
 import java.util.function.Consumer;
 

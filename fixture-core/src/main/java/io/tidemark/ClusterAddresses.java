@@ -2,7 +2,7 @@ package io.tidemark;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.lifecycle.AddressFaults;
+import io.tidemark.internal.lifecycle.AddressFaults;
 import java.util.Optional;
 
 /**

@@ -1,10 +1,10 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.lifecycle.CertificateChanges;
-import io.tidemark.security.CertificateAuthority.Identity;
-import io.tidemark.security.ClusterSecurity;
-import io.tidemark.waiting.Uninterrupted;
+import io.tidemark.internal.content.security.CertificateAuthority.Identity;
+import io.tidemark.internal.content.security.ClusterSecurity;
+import io.tidemark.internal.lifecycle.CertificateChanges;
+import io.tidemark.internal.support.waiting.Uninterrupted;
 import java.util.function.Consumer;
 
 /**

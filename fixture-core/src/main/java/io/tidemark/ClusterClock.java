@@ -1,12 +1,12 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.clients.time.ClientTime;
-import io.tidemark.control.ClusterControl;
-import io.tidemark.control.ClusterTime;
-import io.tidemark.inspection.UnfinishedWork;
-import io.tidemark.node.Node;
-import io.tidemark.requests.FaultSentences;
+import io.tidemark.internal.clients.time.ClientTime;
+import io.tidemark.internal.nodes.control.ClusterControl;
+import io.tidemark.internal.nodes.control.ClusterTime;
+import io.tidemark.internal.nodes.faults.FaultSentences;
+import io.tidemark.internal.nodes.node.Node;
+import io.tidemark.internal.observe.inspection.UnfinishedWork;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,8 +1,5 @@
 package io.tidemark;
 
-import io.tidemark.account.Account;
-import io.tidemark.account.RefusedWrite;
-import io.tidemark.account.When;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
@@ -16,9 +13,13 @@ import io.tidemark.broker.protocol.message.WriteTxnMarkersRequest.WritableTxnMar
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
-import io.tidemark.errors.Closing;
-import io.tidemark.inspection.PartitionInspection;
-import io.tidemark.node.Readiness;
+import io.tidemark.internal.nodes.account.Account;
+import io.tidemark.internal.nodes.account.RefusedWrite;
+import io.tidemark.internal.nodes.account.When;
+import io.tidemark.internal.nodes.node.Readiness;
+import io.tidemark.internal.observe.inspection.PartitionInspection;
+import io.tidemark.internal.support.failures.Closing;
+import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.requests.AcknowledgedWrite;
 import io.tidemark.requests.ObservedMessage;
 import io.tidemark.requests.RequestFault;
@@ -29,7 +30,6 @@ import io.tidemark.state.GroupState;
 import io.tidemark.state.GroupState.Member;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
-import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.lifecycle.LeaderElection;
+import io.tidemark.internal.lifecycle.LeaderElection;
 import io.tidemark.state.PartitionState;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.journal.JournalEntry;
+import io.tidemark.internal.nodes.journal.JournalEntry;
 import java.util.List;
 
 /**

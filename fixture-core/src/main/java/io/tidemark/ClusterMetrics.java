@@ -2,10 +2,10 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.inspection.Selection;
-import io.tidemark.metrics.MetricBeans;
-import io.tidemark.metrics.MetricReader;
-import io.tidemark.metrics.MetricSelector;
+import io.tidemark.internal.observe.inspection.Selection;
+import io.tidemark.internal.observe.metrics.MetricBeans;
+import io.tidemark.internal.observe.metrics.MetricReader;
+import io.tidemark.internal.observe.metrics.MetricSelector;
 import io.tidemark.state.MetricSample;
 import java.net.URI;
 import java.util.List;

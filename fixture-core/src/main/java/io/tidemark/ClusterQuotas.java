@@ -2,8 +2,8 @@ package io.tidemark;
 
 import io.tidemark.broker.quota.QuotaKey;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.lifecycle.QuotaChanges;
-import io.tidemark.waiting.Uninterrupted;
+import io.tidemark.internal.lifecycle.QuotaChanges;
+import io.tidemark.internal.support.waiting.Uninterrupted;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
 

@@ -1,11 +1,11 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.recording.RecordedSecrets;
-import io.tidemark.secrets.KnownSecrets;
-import io.tidemark.secrets.SecretRule;
-import io.tidemark.secrets.Secrets;
-import io.tidemark.secrets.StoredSecrets;
+import io.tidemark.internal.content.secrets.KnownSecrets;
+import io.tidemark.internal.content.secrets.SecretRule;
+import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.content.secrets.StoredSecrets;
+import io.tidemark.internal.observe.recording.RecordedSecrets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -1,7 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.errors.Mistake;
+import io.tidemark.internal.support.failures.Mistake;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.NearMisses;
 import java.util.Optional;

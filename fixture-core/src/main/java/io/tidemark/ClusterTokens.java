@@ -1,7 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.security.ClusterSecurity;
+import io.tidemark.internal.content.security.ClusterSecurity;
 import java.util.function.Consumer;
 
 /**

@@ -1,10 +1,10 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.lifecycle.UserChanges;
-import io.tidemark.security.ClusterSecurity;
-import io.tidemark.security.SecuritySpec;
-import io.tidemark.waiting.Uninterrupted;
+import io.tidemark.internal.content.security.ClusterSecurity;
+import io.tidemark.internal.content.security.SecuritySpec;
+import io.tidemark.internal.lifecycle.UserChanges;
+import io.tidemark.internal.support.waiting.Uninterrupted;
 import java.util.Set;
 import java.util.function.Consumer;
 

@@ -1,10 +1,10 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.lifecycle.ClusterHealing;
-import io.tidemark.node.Node;
+import io.tidemark.internal.lifecycle.ClusterHealing;
+import io.tidemark.internal.lifecycle.transactions.TransactionCleanup;
+import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.state.OrphanTransaction;
-import io.tidemark.transactions.TransactionCleanup;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,10 +1,10 @@
 package io.tidemark;
 
-import io.tidemark.backend.HaltCheck;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.control.LinkHolds;
-import io.tidemark.node.Failover;
-import io.tidemark.waiting.Wait;
+import io.tidemark.internal.nodes.backends.HaltCheck;
+import io.tidemark.internal.nodes.control.LinkHolds;
+import io.tidemark.internal.nodes.node.Failover;
+import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -2,7 +2,7 @@ package io.tidemark;
 
 import io.tidemark.broker.faults.disk.DiskFault;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.node.NodeDiskFaults;
+import io.tidemark.internal.nodes.node.NodeDiskFaults;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
 

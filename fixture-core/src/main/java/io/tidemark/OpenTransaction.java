@@ -2,8 +2,8 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.lifecycle.transactions.TransactionalProducer;
 import io.tidemark.state.TransactionSnapshot;
-import io.tidemark.transactions.TransactionalProducer;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TierSnapshot;
-import io.tidemark.inspection.TierInspection;
-import io.tidemark.node.ClusterNodes;
-import io.tidemark.node.Readiness;
+import io.tidemark.internal.nodes.node.ClusterNodes;
+import io.tidemark.internal.nodes.node.Readiness;
+import io.tidemark.internal.observe.inspection.TierInspection;
 import io.tidemark.state.TierState;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.tidemark.broker.disk.PageCacheAction;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.node.Node;
+import io.tidemark.internal.nodes.node.Node;
 
 /**
  * Reads and changes how much of a partition's segments is in the page cache, on one broker. On 64-bit Linux, with Java 22 or

@@ -2,8 +2,8 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.files.ReplicaFiles;
-import io.tidemark.inspection.PartitionInspection;
+import io.tidemark.internal.content.files.ReplicaFiles;
+import io.tidemark.internal.observe.inspection.PartitionInspection;
 import io.tidemark.state.SegmentState;
 import java.nio.file.Path;
 import java.util.List;

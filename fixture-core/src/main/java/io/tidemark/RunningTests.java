@@ -1,7 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.lifecycle.TestStart;
+import io.tidemark.internal.lifecycle.TestStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

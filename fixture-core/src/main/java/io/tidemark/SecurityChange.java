@@ -1,8 +1,8 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.timeline.FaultLog;
-import io.tidemark.waiting.Uninterrupted;
+import io.tidemark.internal.observe.timeline.FaultLog;
+import io.tidemark.internal.support.waiting.Uninterrupted;
 import java.util.function.Consumer;
 
 /**

@@ -2,7 +2,7 @@ package io.tidemark;
 
 import io.tidemark.RunningTests.Test;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.errors.Mistake;
+import io.tidemark.internal.support.failures.Mistake;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;

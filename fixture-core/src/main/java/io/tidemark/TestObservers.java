@@ -1,7 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.RunningTests.Test;
-import io.tidemark.errors.Mistake;
+import io.tidemark.internal.support.failures.Mistake;
 import io.tidemark.requests.DeclaredObserver;
 import java.util.List;
 import java.util.Optional;

@@ -4,10 +4,10 @@ import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.DescribeTransactionsResponse;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.inspection.TransactionInspection;
-import io.tidemark.names.KnownNames;
+import io.tidemark.internal.lifecycle.transactions.TransactionRequests;
+import io.tidemark.internal.observe.inspection.TransactionInspection;
+import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.state.TransactionSnapshot;
-import io.tidemark.transactions.TransactionRequests;
 import java.util.Optional;
 
 /**

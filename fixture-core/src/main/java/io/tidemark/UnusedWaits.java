@@ -1,7 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.errors.Mistake;
+import io.tidemark.internal.support.failures.Mistake;
 import java.util.Optional;
 
 /**

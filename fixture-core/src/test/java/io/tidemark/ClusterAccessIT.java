@@ -10,7 +10,7 @@ import io.tidemark.broker.acl.AclOperation;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.CreateAclsRequest;
 import io.tidemark.broker.protocol.message.DeleteAclsRequest;
-import io.tidemark.journal.JournalEntry;
+import io.tidemark.internal.nodes.journal.JournalEntry;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.errors.ClusterException;
-import io.tidemark.node.Readiness;
+import io.tidemark.internal.nodes.node.Readiness;
 import io.tidemark.state.PartitionState;
 import java.io.IOException;
 import java.net.ConnectException;

@@ -4,14 +4,14 @@ import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.tidemark.backend.Backend;
-import io.tidemark.backend.BackendNode;
 import io.tidemark.backend.Capability;
-import io.tidemark.backend.InProcessBackend;
-import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.nodes.backends.Backend;
+import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.backends.InProcessBackend;
+import io.tidemark.internal.nodes.backends.NodeSpec;
 import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.HeldReplicas;
 import java.nio.channels.Selector;

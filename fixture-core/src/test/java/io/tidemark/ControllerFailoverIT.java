@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.errors.ClusterException;
-import io.tidemark.node.Readiness;
+import io.tidemark.internal.nodes.node.Readiness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

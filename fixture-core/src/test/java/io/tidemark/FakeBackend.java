@@ -1,9 +1,6 @@
 package io.tidemark;
 
-import io.tidemark.backend.Backend;
-import io.tidemark.backend.BackendNode;
 import io.tidemark.backend.Capability;
-import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.disk.PageCacheAction;
 import io.tidemark.broker.disk.PageResidency;
 import io.tidemark.broker.faults.control.ControlledNode;
@@ -24,6 +21,9 @@ import io.tidemark.broker.time.SystemClock;
 import io.tidemark.broker.types.Metric;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.nodes.backends.Backend;
+import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.backends.NodeSpec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;

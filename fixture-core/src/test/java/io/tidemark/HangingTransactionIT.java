@@ -12,7 +12,7 @@ import io.tidemark.broker.protocol.message.WriteTxnMarkersRequest.WritableTxnMar
 import io.tidemark.broker.protocol.message.WriteTxnMarkersRequest.WritableTxnMarkerTopic;
 import io.tidemark.broker.protocol.message.WriteTxnMarkersResponse;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.node.Outcome;
+import io.tidemark.internal.nodes.node.Outcome;
 import io.tidemark.state.OrphanTransaction;
 import io.tidemark.state.TransactionSnapshot;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.tidemark.broker.network.BusyPorts;
 import io.tidemark.broker.network.PortReservation;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.layout.EngineBridge;
+import io.tidemark.internal.content.layout.EngineBridge;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;

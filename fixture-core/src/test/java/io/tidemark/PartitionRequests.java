@@ -12,7 +12,7 @@ import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.ProduceResponse;
 import io.tidemark.broker.record.RecordBatchBuilder;
 import io.tidemark.broker.types.Uuid;
-import io.tidemark.node.Outcome;
+import io.tidemark.internal.nodes.node.Outcome;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.tidemark.layout.LogDirectories;
+import io.tidemark.internal.content.layout.LogDirectories;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

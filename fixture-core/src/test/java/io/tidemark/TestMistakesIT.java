@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.errors.Mistake;
+import io.tidemark.internal.support.failures.Mistake;
 import io.tidemark.requests.RequestObserver;
 import java.util.List;
 import java.util.Optional;

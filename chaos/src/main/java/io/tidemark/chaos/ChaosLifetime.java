@@ -3,7 +3,7 @@ package io.tidemark.chaos;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterService;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.errors.Closing;
+import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.spi.InjectionScope;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,6 +1,6 @@
 package io.tidemark.chaos;
 
-import io.tidemark.waiting.Wait;
+import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.tidemark.ClusterMetrics;
 import io.tidemark.ClusterNode;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.protocol.message.FetchRequest;
-import io.tidemark.metrics.ServedMetric;
+import io.tidemark.internal.observe.metrics.ServedMetric;
 import io.tidemark.settings.BackendType;
 import io.tidemark.state.MetricSample;
 import java.time.Duration;

@@ -9,10 +9,10 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import io.tidemark.Cluster;
-import io.tidemark.chaos.time.SystemTime;
+import io.tidemark.chaos.internal.time.SystemTime;
+import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.rules.GeneralRules;
 import io.tidemark.rules.ModuleCode;
-import io.tidemark.waiting.Wait;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Map;
@@ -40,7 +40,7 @@ class ChaosRulesTest {
     private static final ArchRule MODELS_GIVE_THE_TIME = noClasses()
             .that()
             .resideInAnyPackage(
-                    "io.tidemark.chaos.engine",
+                    "io.tidemark.chaos.internal.engine",
                     "..engine.http",
                     "..engine.waiting",
                     "..replay.loop",
@@ -48,8 +48,7 @@ class ChaosRulesTest {
                     "..numbered.recording",
                     "..numbered.twins",
                     "..replay.comparison",
-                    "..judge.effects",
-                    "..judge.exact")
+                    "..engine.effects")
             .should()
             .dependOnClassesThat()
             .belongToAnyOf(SystemTime.class, Cluster.class, Wait.class, Thread.class)
@@ -58,9 +57,6 @@ class ChaosRulesTest {
     private static final String RECORDED =
             "records the calls of any version of kafka-clients, whose interfaces have different methods";
 
-    private static final String RELEASED =
-            "the two are one package, of which the classes that released signatures reach have to keep their old names";
-
     private static final ModuleCode MODULE = ModuleCode.ofThisModule();
 
     @Test
@@ -68,10 +64,6 @@ class ChaosRulesTest {
         GeneralRules.check(
                 MODULE,
                 Map.of(
-                        GeneralRules.NO_PACKAGE_CYCLES,
-                        Map.of(
-                                "io.tidemark.chaos.judge.exact -> io.tidemark.chaos.replay.comparison", RELEASED,
-                                "io.tidemark.chaos.judge.restore -> io.tidemark.chaos.stores", RELEASED),
                         GeneralRules.NO_STATIC_STATE,
                         Map.of("ConcurrentRuns", "runs on different clusters share the sockets of the JVM"),
                         GeneralRules.NO_REFLECTION,

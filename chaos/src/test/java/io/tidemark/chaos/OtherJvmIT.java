@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.Cluster;
 import io.tidemark.PartitionHandle;
-import io.tidemark.backend.process.JvmCommand;
-import io.tidemark.backend.process.JvmProcess;
+import io.tidemark.internal.nodes.backends.process.JvmCommand;
+import io.tidemark.internal.nodes.backends.process.JvmProcess;
 import io.tidemark.settings.BackendType;
 import java.net.InetAddress;
 import java.net.NetworkInterface;

@@ -36,25 +36,18 @@ final class Parts {
 
     /** The part of each package. A subpackage belongs to its parent, except those of the root. */
     private static final Map<String, Part> TABLE = Map.ofEntries(
-            entry("time", Part.CLOCK),
+            entry("internal.time", Part.CLOCK),
             entry("", Part.FAULTS),
             entry("schedule", Part.FAULTS),
             entry("history", Part.FAULTS),
-            entry("gateway", Part.PROXY),
-            entry("engine", Part.ENGINE),
-            entry("judge.effects", Part.ENGINE),
-            entry("judge.observe", Part.ENGINE),
-            entry("judge.report", Part.ENGINE),
-            entry("judge.run", Part.ENGINE),
-            entry("stores", Part.STORES),
-            entry("judge.restore", Part.STORES),
-            entry("replay", Part.REPLAY),
-            entry("judge.exact", Part.REPLAY),
-            entry("judge.replay", Part.REPLAY),
-            entry("numbered", Part.NUMBERED_VERDICT),
-            entry("killtests", Part.KILL_TESTS),
+            entry("internal.proxy", Part.PROXY),
+            entry("internal.engine", Part.ENGINE),
+            entry("internal.stores", Part.STORES),
+            entry("internal.replay", Part.REPLAY),
+            entry("internal.numbered", Part.NUMBERED_VERDICT),
+            entry("internal.killtests", Part.KILL_TESTS),
             entry("exactlyonce", Part.ENTRY_POINTS),
-            entry("frameworks", Part.ENTRY_POINTS));
+            entry("internal.frameworks", Part.ENTRY_POINTS));
 
     private final String root;
 

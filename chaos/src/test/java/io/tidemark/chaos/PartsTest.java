@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 
 @Tag("lint")
 class PartsTest {
-    private static final Pattern INTERNAL_TYPE = Pattern.compile(
-            "io\\.tidemark\\.chaos\\.(?!exactlyonce\\.|frameworks\\.|schedule\\.|history\\.)[a-z][\\w.]+");
+    private static final Pattern INTERNAL_TYPE =
+            Pattern.compile("io\\.tidemark\\.chaos\\.internal\\.(?!frameworks\\.)[\\w.]+");
 
     @Test
     void eachPartUsesOnlyWhatTheTableAllows() {
@@ -53,7 +53,7 @@ class PartsTest {
 
         assertThat(uses)
                 .as(
-                        "uses of internal types, of which only one is in a released signature; extend io.tidemark.chaos.frameworks instead")
-                .containsExactly("SpringReplays.java io.tidemark.chaos.judge.replay.ReplayedApplication");
+                        "uses of internal types, of which only one is in a released signature; extend io.tidemark.chaos.internal.frameworks instead")
+                .containsExactly("SpringReplays.java io.tidemark.chaos.internal.replay.ReplayedApplication");
     }
 }

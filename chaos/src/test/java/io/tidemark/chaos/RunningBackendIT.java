@@ -2,7 +2,7 @@ package io.tidemark.chaos;
 
 import io.tidemark.Cluster;
 import io.tidemark.backend.Capability;
-import io.tidemark.backend.existing.ExistingClusterBackend;
+import io.tidemark.internal.nodes.backends.existing.ExistingClusterBackend;
 import io.tidemark.settings.BackendType;
 import java.util.Set;
 import org.junit.jupiter.api.AfterAll;

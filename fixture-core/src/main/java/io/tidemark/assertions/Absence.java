@@ -7,7 +7,7 @@ import io.tidemark.PartitionHandle;
 import io.tidemark.TransactionHandle;
 import io.tidemark.broker.controller.TopicNames;
 import io.tidemark.broker.types.InternalTopics;
-import io.tidemark.names.KnownNames;
+import io.tidemark.internal.support.names.KnownNames;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;

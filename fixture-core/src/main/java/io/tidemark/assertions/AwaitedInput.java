@@ -2,14 +2,14 @@ package io.tidemark.assertions;
 
 import io.tidemark.ClusterWork;
 import io.tidemark.TopicHandle;
-import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.MetSoFar;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.broker.controller.TopicNames;
-import io.tidemark.quiet.NotProcessed;
-import io.tidemark.quiet.Obstacle;
-import io.tidemark.quiet.Obstacle.Weight;
+import io.tidemark.internal.nodes.account.Mismatch;
+import io.tidemark.internal.observe.quiet.NotProcessed;
+import io.tidemark.internal.observe.quiet.Obstacle;
+import io.tidemark.internal.observe.quiet.Obstacle.Weight;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

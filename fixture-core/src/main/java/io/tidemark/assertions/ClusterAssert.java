@@ -2,7 +2,6 @@ package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterWork;
-import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
@@ -10,7 +9,8 @@ import io.tidemark.assertions.Verdict.Unknown;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.quiet.QuietCheck;
+import io.tidemark.internal.nodes.account.Mismatch;
+import io.tidemark.internal.observe.quiet.QuietCheck;
 import io.tidemark.state.ClientConnections;
 import io.tidemark.state.ClusterState;
 import io.tidemark.state.NodeState;

@@ -1,7 +1,7 @@
 package io.tidemark.assertions;
 
-import io.tidemark.html.Html;
-import io.tidemark.secrets.Secrets;
+import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.support.html.Html;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.tidemark.assertions.Subject.Look;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.MetSoFar;
 import io.tidemark.assertions.Verdict.Never;
-import io.tidemark.waiting.Wait;
+import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,10 @@
 package io.tidemark.assertions;
 
-import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.assertions.Verdict.Unknown;
+import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.tidemark.assertions;
 
-import io.tidemark.account.Mismatch;
+import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.Arrays;

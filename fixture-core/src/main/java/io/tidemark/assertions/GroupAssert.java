@@ -2,13 +2,13 @@ package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
 import io.tidemark.GroupHandle;
-import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.GroupLag.Lag;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.StreamsGroupState;

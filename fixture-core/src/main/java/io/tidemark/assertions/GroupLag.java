@@ -2,12 +2,12 @@ package io.tidemark.assertions;
 
 import io.tidemark.ClusterWork;
 import io.tidemark.GroupHandle;
-import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.NotYet;
-import io.tidemark.quiet.Backlog;
+import io.tidemark.internal.nodes.account.Mismatch;
+import io.tidemark.internal.observe.quiet.Backlog;
+import io.tidemark.internal.observe.timeline.Period;
 import io.tidemark.state.GroupState;
-import io.tidemark.timeline.Period;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

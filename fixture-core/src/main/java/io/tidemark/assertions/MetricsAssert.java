@@ -6,7 +6,7 @@ import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.metrics.AlertCondition;
+import io.tidemark.internal.observe.metrics.AlertCondition;
 import io.tidemark.state.MetricSample;
 import java.time.Duration;
 import java.util.List;

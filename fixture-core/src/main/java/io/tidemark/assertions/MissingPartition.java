@@ -3,7 +3,7 @@ package io.tidemark.assertions;
 import io.tidemark.PartitionExistence;
 import io.tidemark.PartitionHandle;
 import io.tidemark.TestMistakes;
-import io.tidemark.errors.Mistake;
+import io.tidemark.internal.support.failures.Mistake;
 import java.util.Optional;
 
 /** Fails a test whose assertion is about a partition that never exists, so that it cannot fail. */

@@ -1,9 +1,9 @@
 package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
-import io.tidemark.ExactClaims;
 import io.tidemark.PartitionHandle;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.modules.ExactClaims;
 import io.tidemark.state.PartitionState;
 import org.jspecify.annotations.Nullable;
 

@@ -2,11 +2,11 @@ package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterWork;
-import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.NotYet;
-import io.tidemark.quiet.HeldInput;
-import io.tidemark.waiting.Wait;
+import io.tidemark.internal.nodes.account.Mismatch;
+import io.tidemark.internal.observe.quiet.HeldInput;
+import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

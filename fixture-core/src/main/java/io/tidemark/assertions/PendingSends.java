@@ -3,8 +3,8 @@ package io.tidemark.assertions;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterWork;
 import io.tidemark.TopicHandle;
-import io.tidemark.quiet.HeldOutput;
-import io.tidemark.waiting.Wait;
+import io.tidemark.internal.observe.quiet.HeldOutput;
+import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.Set;
 

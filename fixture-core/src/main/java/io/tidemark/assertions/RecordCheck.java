@@ -2,12 +2,12 @@ package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.RecordReading.Unreadable;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.MetSoFar;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
+import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.state.PartitionState;
 import java.time.Duration;
 import java.util.List;

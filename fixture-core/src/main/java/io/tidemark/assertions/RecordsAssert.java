@@ -1,9 +1,9 @@
 package io.tidemark.assertions;
 
-import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.RecordCheck.Claim;
 import io.tidemark.assertions.RecordCheck.Miss;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.nodes.account.Mismatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,10 +1,8 @@
 package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
-import io.tidemark.ExactClaims;
 import io.tidemark.RunningTests;
 import io.tidemark.TopicHandle;
-import io.tidemark.account.Mismatch;
 import io.tidemark.assertions.RecordReading.Part;
 import io.tidemark.assertions.RecordSelection.Isolation;
 import io.tidemark.assertions.Verdict.Met;
@@ -14,9 +12,11 @@ import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.KafkaReaders;
 import io.tidemark.clients.RecordDeserializer;
-import io.tidemark.diagnosis.RecordStories;
-import io.tidemark.json.JsonMatching;
-import io.tidemark.quiet.Obstacle.Weight;
+import io.tidemark.internal.explain.causes.RecordStories;
+import io.tidemark.internal.modules.ExactClaims;
+import io.tidemark.internal.nodes.account.Mismatch;
+import io.tidemark.internal.observe.quiet.Obstacle.Weight;
+import io.tidemark.internal.support.json.JsonMatching;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;

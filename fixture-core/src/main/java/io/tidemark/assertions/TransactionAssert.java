@@ -9,7 +9,7 @@ import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.assertions.Verdict.Unknown;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.inspection.LostMarkers;
+import io.tidemark.internal.observe.inspection.LostMarkers;
 import io.tidemark.state.TransactionSnapshot;
 import java.time.Duration;
 import java.util.Arrays;

@@ -2,12 +2,12 @@ package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
 import io.tidemark.UnusedWaits;
-import io.tidemark.account.Mismatch;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.diagnosis.FailedAssertions;
 import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.secrets.Secrets;
+import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.explain.causes.FailedAssertions;
+import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.state.RecordText;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,8 @@
 package io.tidemark.clients;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.errors.Closing;
+import io.tidemark.internal.clients.UnsecuredTokens;
+import io.tidemark.internal.support.failures.Closing;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;

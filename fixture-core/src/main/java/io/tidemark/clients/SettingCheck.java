@@ -1,6 +1,6 @@
 package io.tidemark.clients;
 
-import io.tidemark.names.KnownNames;
+import io.tidemark.internal.support.names.KnownNames;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;

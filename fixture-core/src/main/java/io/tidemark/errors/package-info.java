@@ -1,6 +1,6 @@
 /**
  * Errors of the fixture. {@link io.tidemark.errors.ClusterException} is thrown if a cluster does not do what a test
- * demands of it, and {@link io.tidemark.errors.Closing} collects the errors of several resources.
+ * demands of it, and {@link io.tidemark.internal.support.failures.Closing} collects the errors of several resources.
  */
 @NullMarked
 package io.tidemark.errors;

@@ -2,7 +2,7 @@ package io.tidemark.evidence;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.diagnosis.Cause.Weight;
+import io.tidemark.internal.explain.causes.Cause.Weight;
 import io.tidemark.state.PartitionState;
 import java.util.Optional;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.tidemark.evidence;
 
-import io.tidemark.html.Html;
+import io.tidemark.internal.support.html.Html;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaHistory.Moment;
 import io.tidemark.state.TimelineEvent;

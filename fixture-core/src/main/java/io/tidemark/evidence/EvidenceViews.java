@@ -2,8 +2,8 @@ package io.tidemark.evidence;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.ReplicaSnapshot;
-import io.tidemark.html.Html;
-import io.tidemark.html.HtmlTable;
+import io.tidemark.internal.support.html.Html;
+import io.tidemark.internal.support.html.HtmlTable;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
 import io.tidemark.state.TimelineEvent;

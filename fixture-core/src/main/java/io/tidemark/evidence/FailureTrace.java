@@ -1,8 +1,8 @@
 package io.tidemark.evidence;
 
-import io.tidemark.diagnosis.Symptom;
-import io.tidemark.html.Html;
-import io.tidemark.logged.RootCause;
+import io.tidemark.internal.content.logged.RootCause;
+import io.tidemark.internal.explain.causes.Symptom;
+import io.tidemark.internal.support.html.Html;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;

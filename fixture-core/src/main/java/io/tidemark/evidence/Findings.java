@@ -1,14 +1,14 @@
 package io.tidemark.evidence;
 
-import io.tidemark.diagnosis.Cause.Weight;
-import io.tidemark.diagnosis.Links;
-import io.tidemark.diagnosis.Symptom;
-import io.tidemark.html.Html;
+import io.tidemark.internal.explain.causes.Cause.Weight;
+import io.tidemark.internal.explain.causes.Links;
+import io.tidemark.internal.explain.causes.Symptom;
+import io.tidemark.internal.observe.timeline.ClusterTimeline;
+import io.tidemark.internal.observe.timeline.FaultLog;
+import io.tidemark.internal.support.html.Html;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
-import io.tidemark.timeline.ClusterTimeline;
-import io.tidemark.timeline.FaultLog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

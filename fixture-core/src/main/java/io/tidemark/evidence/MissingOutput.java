@@ -1,7 +1,7 @@
 package io.tidemark.evidence;
 
-import io.tidemark.diagnosis.Symptom;
-import io.tidemark.html.Html;
+import io.tidemark.internal.explain.causes.Symptom;
+import io.tidemark.internal.support.html.Html;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;

@@ -1,8 +1,8 @@
 package io.tidemark.evidence;
 
-import static io.tidemark.html.Html.escaped;
+import static io.tidemark.internal.support.html.Html.escaped;
 
-import io.tidemark.html.Html;
+import io.tidemark.internal.support.html.Html;
 import java.util.LinkedHashSet;
 import java.util.Locale;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.tidemark.requests;
 
-import io.tidemark.backend.ClusterCommands;
 import io.tidemark.broker.faults.control.FaultCommand;
 import io.tidemark.broker.faults.control.FaultCommand.DeclareRequestFault;
 import io.tidemark.broker.faults.control.FaultCommand.HealRequestFault;
@@ -13,7 +12,9 @@ import io.tidemark.broker.faults.request.AnswerAction;
 import io.tidemark.broker.faults.request.ObserveAction;
 import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.errors.Mistake;
+import io.tidemark.internal.nodes.backends.ClusterCommands;
+import io.tidemark.internal.nodes.faults.FaultListener;
+import io.tidemark.internal.support.failures.Mistake;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -4,6 +4,7 @@ import io.tidemark.broker.faults.request.RequestFaultSpec;
 import io.tidemark.broker.faults.request.RequestScope;
 import io.tidemark.broker.faults.request.Trigger;
 import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.internal.nodes.faults.FaultSentences;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;

@@ -1,14 +1,14 @@
 package io.tidemark.settings;
 
-import io.tidemark.backend.Backend;
-import io.tidemark.backend.BackendProvider;
-import io.tidemark.backend.InProcessBackend;
-import io.tidemark.backend.apache.ApacheKafkaBackend;
-import io.tidemark.backend.existing.ExistingClusterBackend;
-import io.tidemark.backend.process.ProcessBackend;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.nodes.backends.Backend;
+import io.tidemark.internal.nodes.backends.BackendProvider;
+import io.tidemark.internal.nodes.backends.InProcessBackend;
+import io.tidemark.internal.nodes.backends.apache.ApacheKafkaBackend;
+import io.tidemark.internal.nodes.backends.existing.ExistingClusterBackend;
+import io.tidemark.internal.nodes.backends.process.ProcessBackend;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;

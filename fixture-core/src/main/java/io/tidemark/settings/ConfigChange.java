@@ -6,7 +6,7 @@ import io.tidemark.broker.config.SecurityConfigs;
 import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.config.TopicConfigs;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.layout.DeclaredLayout;
+import io.tidemark.internal.content.layout.DeclaredLayout;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;

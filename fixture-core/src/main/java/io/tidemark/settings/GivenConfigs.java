@@ -6,7 +6,7 @@ import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.ReleaseConfigs;
 import io.tidemark.broker.config.TopicConfigs;
 import io.tidemark.broker.text.UserText;
-import io.tidemark.layout.DeclaredLayout;
+import io.tidemark.internal.content.layout.DeclaredLayout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

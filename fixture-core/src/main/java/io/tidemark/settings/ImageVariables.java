@@ -2,11 +2,11 @@ package io.tidemark.settings;
 
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.SecurityConfigs;
-import io.tidemark.layout.ContainerListeners;
-import io.tidemark.layout.DeclaredLayout;
-import io.tidemark.layout.DeclaredListener;
+import io.tidemark.internal.content.layout.ContainerListeners;
+import io.tidemark.internal.content.layout.DeclaredLayout;
+import io.tidemark.internal.content.layout.DeclaredListener;
+import io.tidemark.internal.content.security.SecuritySpec;
 import io.tidemark.security.Security;
-import io.tidemark.security.SecuritySpec;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.tidemark.settings;
 
-import io.tidemark.files.ClusterFolder;
-import io.tidemark.layout.DeclaredLayout;
+import io.tidemark.internal.content.files.ClusterFolder;
+import io.tidemark.internal.content.layout.DeclaredLayout;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;

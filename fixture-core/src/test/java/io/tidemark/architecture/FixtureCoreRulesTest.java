@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
-import io.tidemark.effects.Judgement;
+import io.tidemark.internal.habits.effects.Judgement;
 import io.tidemark.rules.GeneralRules;
 import io.tidemark.rules.ModuleCode;
 import java.util.Map;
@@ -37,7 +37,7 @@ class FixtureCoreRulesTest {
 
     private static final ArchRule KAFKA_CLIENTS_IS_OPTIONAL = noClasses()
             .that()
-            .resideOutsideOfPackages("io.tidemark.clients..", "io.tidemark.plugins")
+            .resideOutsideOfPackages("io.tidemark.clients..", "io.tidemark.internal.nodes.plugins")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.kafka..")
@@ -47,8 +47,9 @@ class FixtureCoreRulesTest {
     private static final ArchRule KNOWS_NO_HABIT = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAPackage("io.tidemark.effects")
-            .because("verdicts and replays read tables too; keep what judges a redelivery in io.tidemark.effects");
+            .resideInAPackage("io.tidemark.internal.habits.effects")
+            .because(
+                    "verdicts and replays read tables too; keep what judges a redelivery in io.tidemark.internal.habits.effects");
 
     private static final ModuleCode MODULE = ModuleCode.ofThisModule();
 
@@ -102,7 +103,7 @@ class FixtureCoreRulesTest {
 
     @Test
     void readsTablesWithoutTheHabitOfRedelivery() {
-        KNOWS_NO_HABIT.check(MODULE.classes().that(resideInAPackage("io.tidemark.tables")));
+        KNOWS_NO_HABIT.check(MODULE.classes().that(resideInAPackage("io.tidemark.internal.content.tables")));
     }
 
     @Test

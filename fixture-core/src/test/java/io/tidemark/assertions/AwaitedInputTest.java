@@ -3,8 +3,8 @@ package io.tidemark.assertions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.assertions.AwaitedInput.Gaps;
-import io.tidemark.quiet.Obstacle;
-import io.tidemark.quiet.Obstacle.Weight;
+import io.tidemark.internal.observe.quiet.Obstacle;
+import io.tidemark.internal.observe.quiet.Obstacle.Weight;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import io.tidemark.GroupHandle;
 import io.tidemark.OpenTransaction;
 import io.tidemark.PartitionHandle;
 import io.tidemark.TransactionHandle;
-import io.tidemark.waiting.Wait;
+import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
-import io.tidemark.backend.existing.ExistingClusterBackend;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.RequestFrames;
 import io.tidemark.broker.protocol.message.MetadataRequest;
+import io.tidemark.internal.nodes.backends.existing.ExistingClusterBackend;
 import io.tidemark.security.Security;
 import java.io.DataOutputStream;
 import java.io.IOException;

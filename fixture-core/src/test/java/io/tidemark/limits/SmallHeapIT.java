@@ -2,7 +2,7 @@ package io.tidemark.limits;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.account.ManyRecords;
+import io.tidemark.internal.nodes.account.ManyRecords;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterPage;
-import io.tidemark.metrics.ServedMetric;
+import io.tidemark.internal.observe.metrics.ServedMetric;
 import io.tidemark.security.Security;
 import java.io.IOException;
 import java.io.InputStream;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 
 import io.tidemark.Cluster;
-import io.tidemark.files.ClusterFolder;
-import io.tidemark.layout.DeclaredLayout;
-import io.tidemark.layout.DeclaredListener;
+import io.tidemark.internal.content.files.ClusterFolder;
+import io.tidemark.internal.content.layout.DeclaredLayout;
+import io.tidemark.internal.content.layout.DeclaredListener;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.tidemark.junit5;
 
 import io.tidemark.backend.Capability;
-import io.tidemark.clients.time.ClientTime;
 import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.junit5.nested.NestedInvocation;
-import io.tidemark.junit5.nested.NestedTestRun;
+import io.tidemark.internal.clients.time.ClientTime;
+import io.tidemark.junit5.internal.nested.NestedInvocation;
+import io.tidemark.junit5.internal.nested.NestedTestRun;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;

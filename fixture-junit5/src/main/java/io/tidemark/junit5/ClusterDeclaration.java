@@ -3,7 +3,7 @@ package io.tidemark.junit5;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterPage;
 import io.tidemark.broker.acl.ResourceType;
-import io.tidemark.schemas.SchemaRegistryProvider;
+import io.tidemark.internal.modules.SchemaRegistryProvider;
 import io.tidemark.security.Security;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.NearMisses;

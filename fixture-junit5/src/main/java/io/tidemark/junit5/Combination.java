@@ -1,8 +1,8 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
-import io.tidemark.clients.ConsumerProtocol;
-import io.tidemark.junit5.nested.ClientVersion;
+import io.tidemark.internal.clients.injection.ConsumerProtocol;
+import io.tidemark.junit5.internal.nested.ClientVersion;
 import io.tidemark.settings.BackendType;
 import java.lang.reflect.Method;
 import java.util.List;

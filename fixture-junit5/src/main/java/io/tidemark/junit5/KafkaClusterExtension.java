@@ -1,10 +1,10 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
-import io.tidemark.junit5.frameworks.SpringContexts;
-import io.tidemark.junit5.manners.ExportedParameters;
-import io.tidemark.junit5.report.FailureEvidence;
-import io.tidemark.names.RunProperties;
+import io.tidemark.internal.support.names.RunProperties;
+import io.tidemark.junit5.internal.frameworks.SpringContexts;
+import io.tidemark.junit5.internal.manners.ExportedParameters;
+import io.tidemark.junit5.internal.report.FailureEvidence;
 import io.tidemark.settings.BackendType;
 import io.tidemark.spi.InjectionPoint;
 import java.lang.reflect.Constructor;

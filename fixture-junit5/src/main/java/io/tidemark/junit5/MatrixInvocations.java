@@ -1,6 +1,6 @@
 package io.tidemark.junit5;
 
-import io.tidemark.junit5.nested.ClientVersion;
+import io.tidemark.junit5.internal.nested.ClientVersion;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,10 +1,10 @@
 package io.tidemark.junit5;
 
 import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.junit5.nested.ClientVersion;
-import io.tidemark.junit5.nested.ClientsLoader;
-import io.tidemark.junit5.nested.NestedInvocation;
-import io.tidemark.junit5.nested.NestedTestRun;
+import io.tidemark.junit5.internal.nested.ClientVersion;
+import io.tidemark.junit5.internal.nested.ClientsLoader;
+import io.tidemark.junit5.internal.nested.NestedInvocation;
+import io.tidemark.junit5.internal.nested.NestedTestRun;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -3,7 +3,7 @@ package io.tidemark.junit5;
 import io.tidemark.Cluster;
 import io.tidemark.TestMistakes;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.errors.Closing;
+import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.junit5.ClusterDeclaration.Lease;
 import java.util.Collection;
 import java.util.LinkedHashMap;

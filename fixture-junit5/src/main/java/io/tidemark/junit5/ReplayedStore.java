@@ -1,7 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.spi.TestReplayer;
+import io.tidemark.internal.modules.TestReplayer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;

@@ -2,10 +2,10 @@ package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.junit5.repeat.Repetitions;
-import io.tidemark.names.ProcessConsole;
+import io.tidemark.internal.modules.TestReplayer;
+import io.tidemark.internal.support.names.ProcessConsole;
+import io.tidemark.junit5.internal.repeat.Repetitions;
 import io.tidemark.requests.FaultKind;
-import io.tidemark.spi.TestReplayer;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.ArrayList;

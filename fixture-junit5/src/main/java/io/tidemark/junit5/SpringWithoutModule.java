@@ -1,6 +1,6 @@
 package io.tidemark.junit5;
 
-import io.tidemark.junit5.frameworks.SpringContexts;
+import io.tidemark.junit5.internal.frameworks.SpringContexts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -150,7 +150,7 @@ final class SpringWithoutModule {
     /** Makes the exposing class a part of the cache key. Spring finds it by {@code META-INF/spring.factories}. */
     static final class Factory implements ContextCustomizerFactory {
         static boolean hasModule() {
-            return ClassUtils.isPresent("io.tidemark.spring.SpringClusterOwner", null);
+            return ClassUtils.isPresent("io.tidemark.spring.internal.SpringClusterOwner", null);
         }
 
         @Override

@@ -1,9 +1,9 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
-import io.tidemark.junit5.manners.RunSettings;
-import io.tidemark.junit5.repeat.MethodChecks;
-import io.tidemark.junit5.repeat.Repetitions;
+import io.tidemark.junit5.internal.manners.RunSettings;
+import io.tidemark.junit5.internal.repeat.MethodChecks;
+import io.tidemark.junit5.internal.repeat.Repetitions;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.NearMisses;
 import io.tidemark.spi.TestRun;

@@ -1,11 +1,11 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
-import io.tidemark.errors.Closing;
 import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.junit5.nested.ClientVersion;
-import io.tidemark.junit5.nested.ClientsLoader;
-import io.tidemark.junit5.report.ParallelTests;
+import io.tidemark.internal.support.failures.Closing;
+import io.tidemark.junit5.internal.nested.ClientVersion;
+import io.tidemark.junit5.internal.nested.ClientsLoader;
+import io.tidemark.junit5.internal.report.ParallelTests;
 import io.tidemark.settings.BackendType;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;

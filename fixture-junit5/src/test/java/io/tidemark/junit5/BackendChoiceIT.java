@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
-import io.tidemark.backend.existing.ExistingClusterBackend;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.internal.nodes.backends.existing.ExistingClusterBackend;
 import io.tidemark.settings.BackendType;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
-import io.tidemark.junit5.nested.ClientVersion;
+import io.tidemark.junit5.internal.nested.ClientVersion;
 import io.tidemark.settings.BackendType;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;

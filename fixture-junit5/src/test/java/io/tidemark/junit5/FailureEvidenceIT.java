@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
-import io.tidemark.diagnosis.LastVerdict;
+import io.tidemark.internal.explain.causes.LastVerdict;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.journal.NodeJournal;
-import io.tidemark.names.RunProperties;
+import io.tidemark.internal.support.names.RunProperties;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.NearMisses;
 import java.io.IOException;

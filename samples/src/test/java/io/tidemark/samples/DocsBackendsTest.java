@@ -3,7 +3,7 @@ package io.tidemark.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.tidemark.backend.apache.ApacheKafkaBackend;
+import io.tidemark.internal.nodes.backends.apache.ApacheKafkaBackend;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

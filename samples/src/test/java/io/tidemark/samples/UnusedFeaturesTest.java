@@ -116,9 +116,9 @@ class UnusedFeaturesTest {
                 "io.tidemark.ClusterHabits",
                 "io.tidemark.ClusterPage",
                 "io.tidemark.TieredStorage",
-                "io.tidemark.backend.apache",
-                "io.tidemark.backend.existing",
-                "io.tidemark.backend.process",
+                "io.tidemark.internal.nodes.backends.apache",
+                "io.tidemark.internal.nodes.backends.existing",
+                "io.tidemark.internal.nodes.backends.process",
                 "io.tidemark.broker.api.share.ShareHandlers",
                 "io.tidemark.broker.api.transaction.EndTxnHandler",
                 "io.tidemark.broker.log.remote",
@@ -126,25 +126,25 @@ class UnusedFeaturesTest {
                 "io.tidemark.broker.share.deadletter",
                 "io.tidemark.broker.tiering",
                 "io.tidemark.chaos.exactlyonce",
-                "io.tidemark.chaos.gateway",
-                "io.tidemark.clients.time",
+                "io.tidemark.chaos.internal.proxy",
+                "io.tidemark.internal.clients.time",
                 "io.tidemark.connect",
-                "io.tidemark.diagnosis",
-                "io.tidemark.effects",
+                "io.tidemark.internal.explain.causes",
+                "io.tidemark.internal.habits.effects",
                 "io.tidemark.evidence",
-                "io.tidemark.html",
-                "io.tidemark.http",
-                "io.tidemark.json",
-                "io.tidemark.junit5.manners.ReportOutput",
-                "io.tidemark.junit5.manners.RunReport",
-                "io.tidemark.junit5.repeat",
-                "io.tidemark.nearmiss",
-                "io.tidemark.page",
-                "io.tidemark.quiet",
-                "io.tidemark.recording",
+                "io.tidemark.internal.support.html",
+                "io.tidemark.internal.support.http",
+                "io.tidemark.internal.support.json",
+                "io.tidemark.junit5.internal.manners.ReportOutput",
+                "io.tidemark.junit5.internal.manners.RunReport",
+                "io.tidemark.junit5.internal.repeat",
+                "io.tidemark.internal.habits.nearmiss",
+                "io.tidemark.internal.explain.livepage",
+                "io.tidemark.internal.observe.quiet",
+                "io.tidemark.internal.observe.recording",
                 "io.tidemark.registry",
-                "io.tidemark.secrets",
-                "io.tidemark.tables",
+                "io.tidemark.internal.content.secrets",
+                "io.tidemark.internal.content.tables",
                 "org.apache.avro",
                 "org.objectweb.asm"
             })
@@ -158,7 +158,7 @@ class UnusedFeaturesTest {
 
     @Test
     void theReportOfAFailureOnlyNotesWhichTestRuns() {
-        assertThat(loadedFrom("io.tidemark.junit5.report."))
+        assertThat(loadedFrom("io.tidemark.junit5.internal.report."))
                 .containsOnly("EvidenceName", "FailureEvidence", "ParallelTests", "ParallelTests$Run");
     }
 

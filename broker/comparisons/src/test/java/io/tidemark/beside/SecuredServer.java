@@ -1,8 +1,8 @@
 package io.tidemark.beside;
 
-import io.tidemark.security.ClusterSecurity;
+import io.tidemark.internal.content.security.ClusterSecurity;
+import io.tidemark.internal.content.security.SecuritySpec;
 import io.tidemark.security.Security;
-import io.tidemark.security.SecuritySpec;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.FaultyService;
 import io.tidemark.ServiceFault;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.diagnosis.ServiceErrors;
+import io.tidemark.internal.explain.causes.ServiceErrors;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.tidemark.connect;
 
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.secrets.Secrets;
+import io.tidemark.internal.content.secrets.Secrets;
 import java.util.Map;
 
 /** Runs workers with one connector as the instances of an application, behind the gateways of a verdict. */

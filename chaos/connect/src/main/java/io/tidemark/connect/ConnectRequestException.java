@@ -1,7 +1,7 @@
 package io.tidemark.connect;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.secrets.Secrets;
+import io.tidemark.internal.content.secrets.Secrets;
 
 /**
  * Thrown when Kafka Connect refuses a request, for example for an invalid config. The message has the worker's reason.

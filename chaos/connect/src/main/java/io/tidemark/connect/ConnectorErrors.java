@@ -2,9 +2,9 @@ package io.tidemark.connect;
 
 import io.tidemark.connect.ConnectorState.State;
 import io.tidemark.connect.ConnectorState.Status;
-import io.tidemark.diagnosis.Cause.Weight;
-import io.tidemark.diagnosis.ServiceErrors.Report;
-import io.tidemark.logged.RootCause;
+import io.tidemark.internal.content.logged.RootCause;
+import io.tidemark.internal.explain.causes.Cause.Weight;
+import io.tidemark.internal.explain.causes.ServiceErrors.Report;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -3,7 +3,7 @@ package io.tidemark.connect;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.connect.ConnectorState.State;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.secrets.Secrets;
+import io.tidemark.internal.content.secrets.Secrets;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

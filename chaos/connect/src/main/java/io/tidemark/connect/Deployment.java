@@ -1,7 +1,7 @@
 package io.tidemark.connect;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.frameworks.ProcessGateways;
+import io.tidemark.chaos.internal.frameworks.ProcessGateways;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;

@@ -1,6 +1,6 @@
 package io.tidemark.connect;
 
-import io.tidemark.waiting.Wait;
+import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.function.Predicate;
 import java.util.function.Supplier;

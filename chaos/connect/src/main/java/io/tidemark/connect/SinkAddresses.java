@@ -1,9 +1,9 @@
 package io.tidemark.connect;
 
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.frameworks.InstanceContext;
-import io.tidemark.chaos.frameworks.ServiceUrls;
-import io.tidemark.chaos.frameworks.SharedRun;
+import io.tidemark.chaos.internal.frameworks.InstanceContext;
+import io.tidemark.chaos.internal.frameworks.ServiceUrls;
+import io.tidemark.chaos.internal.frameworks.SharedRun;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;

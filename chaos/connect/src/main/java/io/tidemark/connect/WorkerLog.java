@@ -1,6 +1,6 @@
 package io.tidemark.connect;
 
-import io.tidemark.backend.process.ProcessOutput;
+import io.tidemark.internal.nodes.backends.process.ProcessOutput;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

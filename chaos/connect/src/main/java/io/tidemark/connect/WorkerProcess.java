@@ -1,8 +1,8 @@
 package io.tidemark.connect;
 
-import io.tidemark.backend.process.JvmCommand;
-import io.tidemark.backend.process.JvmProcess;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.nodes.backends.process.JvmCommand;
+import io.tidemark.internal.nodes.backends.process.JvmProcess;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

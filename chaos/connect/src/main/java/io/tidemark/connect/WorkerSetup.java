@@ -2,10 +2,10 @@ package io.tidemark.connect;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
-import io.tidemark.backend.apache.KafkaJars;
-import io.tidemark.backend.process.ClassArchive;
-import io.tidemark.backend.process.JvmCommand;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.nodes.backends.apache.KafkaJars;
+import io.tidemark.internal.nodes.backends.process.ClassArchive;
+import io.tidemark.internal.nodes.backends.process.JvmCommand;
 import io.tidemark.settings.TopicSpec;
 import java.io.IOException;
 import java.io.OutputStream;

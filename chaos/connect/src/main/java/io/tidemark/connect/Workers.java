@@ -3,7 +3,7 @@ package io.tidemark.connect;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
-import io.tidemark.secrets.JsonStrings;
+import io.tidemark.internal.content.secrets.JsonStrings;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Conclusion;
-import io.tidemark.chaos.engine.injection.Cure;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
+import io.tidemark.chaos.internal.engine.injection.Cure;
 import io.tidemark.gallery.plain.Remedies;
 import io.tidemark.gallery.plain.StreamsBilling;
 import io.tidemark.gallery.spring.OrderDeserializer;

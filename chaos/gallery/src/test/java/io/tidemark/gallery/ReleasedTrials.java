@@ -2,11 +2,11 @@ package io.tidemark.gallery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.engine.injection.StepFaults;
-import io.tidemark.chaos.engine.report.ReportLines;
-import io.tidemark.chaos.engine.traffic.Step;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
-import io.tidemark.chaos.judge.report.TrialResult;
+import io.tidemark.chaos.internal.engine.injection.StepFaults;
+import io.tidemark.chaos.internal.engine.report.ReportLines;
+import io.tidemark.chaos.internal.engine.result.TrialResult;
+import io.tidemark.chaos.internal.engine.traffic.Step;
 import io.tidemark.requests.ClientFault;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.tidemark.gallery;
 import static io.tidemark.gallery.Application.plain;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.judge.exact.Guarantee;
-import io.tidemark.chaos.replay.ReplayCure;
+import io.tidemark.chaos.internal.replay.ReplayCure;
+import io.tidemark.chaos.internal.replay.comparison.Guarantee;
 import io.tidemark.gallery.plain.Remedies;
 import io.tidemark.requests.FaultKind;
 import java.util.Collections;

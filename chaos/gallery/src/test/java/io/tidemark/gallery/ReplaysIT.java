@@ -5,8 +5,8 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.judge.exact.Guarantee;
-import io.tidemark.chaos.judge.exact.Guarantees.Finding;
+import io.tidemark.chaos.internal.replay.comparison.Guarantee;
+import io.tidemark.chaos.internal.replay.comparison.Guarantees.Finding;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -3,8 +3,8 @@ package io.tidemark.gallery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.judge.exact.Guarantee;
-import io.tidemark.chaos.judge.exact.Guarantees.Finding;
+import io.tidemark.chaos.internal.replay.comparison.Guarantee;
+import io.tidemark.chaos.internal.replay.comparison.Guarantees.Finding;
 import io.tidemark.gallery.plain.Transactions;
 import java.util.List;
 import java.util.Map;

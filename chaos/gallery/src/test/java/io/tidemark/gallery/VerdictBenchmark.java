@@ -1,6 +1,6 @@
 package io.tidemark.gallery;
 
-import static io.tidemark.chaos.judge.exact.Guarantee.EXACTLY_ONCE;
+import static io.tidemark.chaos.internal.replay.comparison.Guarantee.EXACTLY_ONCE;
 import static io.tidemark.gallery.Measurement.CHECKOUT;
 import static io.tidemark.gallery.Measurement.RESULTS;
 import static java.nio.charset.StandardCharsets.UTF_8;

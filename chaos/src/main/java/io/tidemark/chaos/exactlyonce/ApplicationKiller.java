@@ -1,8 +1,8 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.engine.report.ReportFiles;
-import io.tidemark.chaos.killtests.KillSequence;
+import io.tidemark.chaos.internal.engine.report.ReportFiles;
+import io.tidemark.chaos.internal.killtests.KillSequence;
 import io.tidemark.spi.TestRepeater;
 import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;

@@ -2,7 +2,7 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.numbered.VerdictRun;
+import io.tidemark.chaos.internal.numbered.VerdictRun;
 
 /**
  * Controls a running test from the script of {@link ExactlyOnce#during}: sends input, and starts, stops and kills

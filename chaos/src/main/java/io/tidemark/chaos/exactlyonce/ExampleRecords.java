@@ -1,8 +1,8 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.chaos.frameworks.input.Serializers;
-import io.tidemark.chaos.judge.run.Program;
-import io.tidemark.chaos.numbered.Description;
+import io.tidemark.chaos.internal.engine.run.Program;
+import io.tidemark.chaos.internal.frameworks.input.Serializers;
+import io.tidemark.chaos.internal.numbered.Description;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.json.JsonReader;
-import io.tidemark.json.JsonValue;
-import io.tidemark.json.JsonValue.JsonArray;
-import io.tidemark.json.JsonValue.JsonObject;
-import io.tidemark.json.JsonValue.JsonString;
+import io.tidemark.internal.support.json.JsonReader;
+import io.tidemark.internal.support.json.JsonValue;
+import io.tidemark.internal.support.json.JsonValue.JsonArray;
+import io.tidemark.internal.support.json.JsonValue.JsonObject;
+import io.tidemark.internal.support.json.JsonValue.JsonString;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,11 +1,11 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.numbered.Description;
-import io.tidemark.chaos.numbered.described.Observation;
-import io.tidemark.chaos.numbered.described.Observation.Content;
-import io.tidemark.chaos.numbered.described.OutputFormat;
-import io.tidemark.chaos.numbered.described.Promise;
+import io.tidemark.chaos.internal.numbered.Description;
+import io.tidemark.chaos.internal.numbered.described.Observation;
+import io.tidemark.chaos.internal.numbered.described.Observation.Content;
+import io.tidemark.chaos.internal.numbered.described.OutputFormat;
+import io.tidemark.chaos.internal.numbered.described.Promise;
 import io.tidemark.state.RecordText;
 import java.util.Collection;
 import java.util.List;

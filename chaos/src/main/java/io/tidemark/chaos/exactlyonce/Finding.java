@@ -1,8 +1,8 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.engine.report.Redaction;
-import io.tidemark.chaos.judge.report.Violation;
+import io.tidemark.chaos.internal.engine.report.Redaction;
+import io.tidemark.chaos.internal.engine.result.Violation;
 import java.util.List;
 
 /**

@@ -2,8 +2,8 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.engine.report.ReportFiles;
-import io.tidemark.chaos.killtests.KillSequence;
+import io.tidemark.chaos.internal.engine.report.ReportFiles;
+import io.tidemark.chaos.internal.killtests.KillSequence;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;

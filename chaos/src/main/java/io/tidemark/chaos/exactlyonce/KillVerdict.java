@@ -2,11 +2,11 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
-import io.tidemark.chaos.engine.report.Redaction;
-import io.tidemark.chaos.engine.report.ReportLines;
-import io.tidemark.chaos.judge.report.Gap;
-import io.tidemark.chaos.judge.report.Report;
-import io.tidemark.chaos.judge.report.TrialResult;
+import io.tidemark.chaos.internal.engine.report.Redaction;
+import io.tidemark.chaos.internal.engine.report.ReportLines;
+import io.tidemark.chaos.internal.engine.result.Gap;
+import io.tidemark.chaos.internal.engine.result.Report;
+import io.tidemark.chaos.internal.engine.result.TrialResult;
 import io.tidemark.requests.ClientFault;
 import java.util.List;
 import java.util.stream.Collectors;

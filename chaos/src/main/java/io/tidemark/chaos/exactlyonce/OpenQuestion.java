@@ -1,7 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.judge.report.Question;
+import io.tidemark.chaos.internal.engine.result.Question;
 
 /**
  * A write that a verdict could not compare, or a difference that may be harmless. Only the owner of the application can tell.

@@ -1,10 +1,10 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.engine.instances.H2Server;
-import io.tidemark.chaos.engine.instances.RoutedConfig;
-import io.tidemark.chaos.gateway.sql.JdbcUrl;
-import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.internal.engine.instances.H2Server;
+import io.tidemark.chaos.internal.engine.instances.RoutedConfig;
+import io.tidemark.chaos.internal.engine.run.RunScope;
+import io.tidemark.chaos.internal.proxy.sql.JdbcUrl;
 import java.io.File;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.chaos.numbered.twins.Rounds;
+import io.tidemark.chaos.internal.numbered.twins.Rounds;
 import java.util.Locale;
 import java.util.UUID;
 import java.util.regex.MatchResult;

@@ -1,9 +1,9 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.backend.process.JvmCommand;
-import io.tidemark.backend.process.RunningProgram;
-import io.tidemark.chaos.time.SystemTime;
-import io.tidemark.secrets.KnownSecrets;
+import io.tidemark.chaos.internal.time.SystemTime;
+import io.tidemark.internal.content.secrets.KnownSecrets;
+import io.tidemark.internal.nodes.backends.process.JvmCommand;
+import io.tidemark.internal.nodes.backends.process.RunningProgram;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

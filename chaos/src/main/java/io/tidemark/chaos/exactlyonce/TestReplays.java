@@ -1,13 +1,13 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.judge.replay.ReplayedApplication;
-import io.tidemark.chaos.judge.replay.TestRecording;
-import io.tidemark.chaos.judge.run.DatabaseLogins;
-import io.tidemark.chaos.judge.run.Program;
-import io.tidemark.chaos.judge.run.RunScope;
-import io.tidemark.chaos.replay.SuiteReplays;
-import io.tidemark.spi.TestReplayer;
+import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
+import io.tidemark.chaos.internal.engine.run.Program;
+import io.tidemark.chaos.internal.engine.run.RunScope;
+import io.tidemark.chaos.internal.replay.ReplayedApplication;
+import io.tidemark.chaos.internal.replay.SuiteReplays;
+import io.tidemark.chaos.internal.replay.TestRecording;
+import io.tidemark.internal.modules.TestReplayer;
 import java.util.Optional;
 import java.util.ServiceLoader;
 

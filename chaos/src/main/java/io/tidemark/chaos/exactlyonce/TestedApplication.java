@@ -2,9 +2,9 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.judge.run.DatabaseLogins;
-import io.tidemark.chaos.judge.run.RunScope;
-import io.tidemark.chaos.killtests.Deployment;
+import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
+import io.tidemark.chaos.internal.engine.run.RunScope;
+import io.tidemark.chaos.internal.killtests.Deployment;
 import java.util.List;
 import java.util.Map;
 

@@ -3,7 +3,7 @@ package io.tidemark.chaos.history;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.history.Anomaly.Kind;
-import io.tidemark.secrets.Secrets;
+import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.state.RecordText;
 import java.util.List;
 

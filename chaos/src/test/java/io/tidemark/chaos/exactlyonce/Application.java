@@ -1,6 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.clients.ConsumerProtocol;
+import io.tidemark.internal.clients.injection.ConsumerProtocol;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,10 +3,10 @@ package io.tidemark.chaos.exactlyonce;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.killtests.KillSequence;
-import io.tidemark.chaos.killtests.SameRecords;
-import io.tidemark.chaos.numbered.described.Observation;
-import io.tidemark.chaos.numbered.described.OutputFormat;
+import io.tidemark.chaos.internal.killtests.KillSequence;
+import io.tidemark.chaos.internal.killtests.SameRecords;
+import io.tidemark.chaos.internal.numbered.described.Observation;
+import io.tidemark.chaos.internal.numbered.described.OutputFormat;
 import java.util.List;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.waiting.Wait;
+import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.OpenTransaction;
-import io.tidemark.chaos.numbered.described.LongTransactions;
+import io.tidemark.chaos.internal.numbered.described.LongTransactions;
 import io.tidemark.state.TransactionSnapshot;
 import java.time.Duration;
 import java.util.List;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.Application.Trap;
-import io.tidemark.chaos.time.SystemTime;
+import io.tidemark.chaos.internal.time.SystemTime;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Queue;

@@ -9,7 +9,7 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.EnumValue;
 import com.google.protobuf.TextFormat;
-import io.tidemark.chaos.numbered.twins.Rounds;
+import io.tidemark.chaos.internal.numbered.twins.Rounds;
 import java.util.List;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaBuilder;

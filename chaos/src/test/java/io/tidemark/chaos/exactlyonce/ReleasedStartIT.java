@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.engine.instances.StartedInstance;
-import io.tidemark.chaos.engine.traffic.Traffic;
-import io.tidemark.chaos.engine.traffic.WorkFilter;
-import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.judge.run.DatabaseLogins;
-import io.tidemark.chaos.judge.run.Program;
+import io.tidemark.chaos.internal.engine.instances.StartedInstance;
+import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
+import io.tidemark.chaos.internal.engine.run.Program;
+import io.tidemark.chaos.internal.engine.traffic.Traffic;
+import io.tidemark.chaos.internal.engine.traffic.WorkFilter;
+import io.tidemark.chaos.internal.proxy.Gateways;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.engine.sockets.CountingServer;
-import io.tidemark.chaos.judge.replay.TestRecording;
-import io.tidemark.chaos.judge.replay.TestResult;
-import io.tidemark.spi.TestReplayer;
-import io.tidemark.spi.TestReplayer.Demands;
+import io.tidemark.chaos.internal.engine.sockets.CountingServer;
+import io.tidemark.chaos.internal.replay.TestRecording;
+import io.tidemark.chaos.internal.replay.report.TestResult;
+import io.tidemark.internal.modules.TestReplayer;
+import io.tidemark.internal.modules.TestReplayer.Demands;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

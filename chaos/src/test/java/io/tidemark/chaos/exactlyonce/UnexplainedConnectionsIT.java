@@ -4,11 +4,11 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.engine.instances.Bypasses;
-import io.tidemark.chaos.engine.sockets.CountingServer;
-import io.tidemark.chaos.gateway.Gateway;
-import io.tidemark.chaos.gateway.Gateways;
-import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.internal.engine.instances.Bypasses;
+import io.tidemark.chaos.internal.engine.run.RunScope;
+import io.tidemark.chaos.internal.engine.sockets.CountingServer;
+import io.tidemark.chaos.internal.proxy.Gateway;
+import io.tidemark.chaos.internal.proxy.Gateways;
 import io.tidemark.requests.ClientFault;
 import java.io.IOException;
 import java.net.InetSocketAddress;

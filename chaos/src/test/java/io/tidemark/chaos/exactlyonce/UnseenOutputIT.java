@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.chaos.Conclusion;
+import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.requests.ClientFault;
-import io.tidemark.waiting.Wait;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.chaos.Conclusion;
-import io.tidemark.chaos.judge.report.Coverage;
-import io.tidemark.chaos.judge.report.Gap;
-import io.tidemark.chaos.judge.report.Report;
-import io.tidemark.chaos.judge.report.TrialResult;
-import io.tidemark.chaos.judge.report.TrialResult.Outcome;
-import io.tidemark.chaos.judge.report.TrialResult.Weight;
+import io.tidemark.chaos.internal.engine.result.Coverage;
+import io.tidemark.chaos.internal.engine.result.Gap;
+import io.tidemark.chaos.internal.engine.result.Report;
+import io.tidemark.chaos.internal.engine.result.TrialResult;
+import io.tidemark.chaos.internal.engine.result.TrialResult.Outcome;
+import io.tidemark.chaos.internal.engine.result.TrialResult.Weight;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

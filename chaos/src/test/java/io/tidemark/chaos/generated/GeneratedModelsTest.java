@@ -2,14 +2,14 @@ package io.tidemark.chaos.generated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.engine.waiting.Timeouts;
-import io.tidemark.chaos.judge.report.Damage;
-import io.tidemark.chaos.judge.report.Policy;
-import io.tidemark.chaos.numbered.recording.Confirmation;
-import io.tidemark.chaos.numbered.recording.Recorder;
-import io.tidemark.chaos.numbered.twins.Allowances;
-import io.tidemark.chaos.numbered.twins.Deviation;
-import io.tidemark.chaos.numbered.twins.Rounds;
+import io.tidemark.chaos.internal.engine.result.Damage;
+import io.tidemark.chaos.internal.engine.result.Policy;
+import io.tidemark.chaos.internal.engine.waiting.Timeouts;
+import io.tidemark.chaos.internal.numbered.recording.Confirmation;
+import io.tidemark.chaos.internal.numbered.recording.Recorder;
+import io.tidemark.chaos.internal.numbered.twins.Allowances;
+import io.tidemark.chaos.internal.numbered.twins.Deviation;
+import io.tidemark.chaos.internal.numbered.twins.Rounds;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;

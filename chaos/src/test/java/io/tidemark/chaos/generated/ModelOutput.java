@@ -1,14 +1,14 @@
 package io.tidemark.chaos.generated;
 
-import io.tidemark.chaos.engine.traffic.Step;
-import io.tidemark.chaos.judge.report.Exhibit;
-import io.tidemark.chaos.judge.report.Violation;
-import io.tidemark.chaos.numbered.described.Observation;
-import io.tidemark.chaos.numbered.described.Observation.Background;
-import io.tidemark.chaos.numbered.described.Observation.Input;
-import io.tidemark.chaos.numbered.recording.ApplicationUnderTest;
-import io.tidemark.chaos.numbered.trials.Backlog;
-import io.tidemark.chaos.numbered.trials.PromiseCheck;
+import io.tidemark.chaos.internal.engine.result.Exhibit;
+import io.tidemark.chaos.internal.engine.result.Violation;
+import io.tidemark.chaos.internal.engine.traffic.Step;
+import io.tidemark.chaos.internal.numbered.described.Observation;
+import io.tidemark.chaos.internal.numbered.described.Observation.Background;
+import io.tidemark.chaos.internal.numbered.described.Observation.Input;
+import io.tidemark.chaos.internal.numbered.recording.ApplicationUnderTest;
+import io.tidemark.chaos.internal.numbered.trials.Backlog;
+import io.tidemark.chaos.internal.numbered.trials.PromiseCheck;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -2,11 +2,11 @@ package io.tidemark.chaos.generated;
 
 import io.tidemark.chaos.generated.Application.IdKind;
 import io.tidemark.chaos.generated.Application.Store;
-import io.tidemark.chaos.judge.effects.Effect;
-import io.tidemark.chaos.judge.effects.OldRows;
-import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.chaos.numbered.twins.Snapshot;
-import io.tidemark.chaos.numbered.twins.Write;
+import io.tidemark.chaos.internal.engine.effects.Effect;
+import io.tidemark.chaos.internal.engine.effects.OldRows;
+import io.tidemark.chaos.internal.engine.effects.Place;
+import io.tidemark.chaos.internal.numbered.twins.Snapshot;
+import io.tidemark.chaos.internal.numbered.twins.Write;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,9 +2,9 @@ package io.tidemark.chaos.generated;
 
 import io.tidemark.chaos.generated.ModelNetwork.Peer;
 import io.tidemark.chaos.generated.ShopServices.Call;
-import io.tidemark.chaos.judge.effects.Effect;
-import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.chaos.judge.exact.Outcome;
+import io.tidemark.chaos.internal.engine.effects.Effect;
+import io.tidemark.chaos.internal.engine.effects.Place;
+import io.tidemark.chaos.internal.replay.comparison.Outcome;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,15 +2,15 @@ package io.tidemark.chaos.generated;
 
 import static io.tidemark.chaos.generated.ShopLimits.PATIENCE_MS;
 
-import io.tidemark.chaos.engine.TrialLoop;
 import io.tidemark.chaos.generated.ModelShop.Trial;
-import io.tidemark.chaos.judge.exact.Guarantees;
-import io.tidemark.chaos.judge.exact.Outcome;
-import io.tidemark.chaos.judge.exact.ReplayHistory.Fault;
-import io.tidemark.chaos.judge.exact.Target;
-import io.tidemark.chaos.replay.loop.ReplayDriver;
-import io.tidemark.chaos.replay.loop.ReplaySequence;
-import io.tidemark.chaos.time.Time;
+import io.tidemark.chaos.internal.engine.TrialLoop;
+import io.tidemark.chaos.internal.replay.comparison.Guarantees;
+import io.tidemark.chaos.internal.replay.comparison.Outcome;
+import io.tidemark.chaos.internal.replay.comparison.ReplayHistory.Fault;
+import io.tidemark.chaos.internal.replay.comparison.Target;
+import io.tidemark.chaos.internal.replay.loop.ReplayDriver;
+import io.tidemark.chaos.internal.replay.loop.ReplaySequence;
+import io.tidemark.chaos.internal.time.Time;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,9 +1,9 @@
 package io.tidemark.chaos.generated;
 
-import io.tidemark.chaos.judge.effects.Effect;
-import io.tidemark.chaos.judge.effects.OldRows;
-import io.tidemark.chaos.judge.effects.Place;
-import io.tidemark.effects.Times;
+import io.tidemark.chaos.internal.engine.effects.Effect;
+import io.tidemark.chaos.internal.engine.effects.OldRows;
+import io.tidemark.chaos.internal.engine.effects.Place;
+import io.tidemark.internal.habits.effects.Times;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.generated;
 
 import io.tidemark.chaos.generated.Shop.Scheduler;
-import io.tidemark.chaos.replay.loop.ApplicationView;
+import io.tidemark.chaos.internal.replay.loop.ApplicationView;
 import java.util.Map;
 
 /** Shows of one run of a model what the proxy and Spring's scheduler would show of a real application. */

@@ -3,7 +3,7 @@ package io.tidemark.chaos.generated;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.numbered.twins.Checker;
+import io.tidemark.chaos.internal.numbered.twins.Checker;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;

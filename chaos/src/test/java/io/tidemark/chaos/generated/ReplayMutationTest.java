@@ -28,7 +28,7 @@ class ReplayMutationTest {
             } else {
                 int dot = mutant.example.indexOf('.');
                 assertExampleFails(
-                        loader.loadClass("io.tidemark.chaos.replay.comparison."
+                        loader.loadClass("io.tidemark.chaos.internal.replay.comparison."
                                 + (dot < 0 ? "ExpectationTest" : mutant.example.substring(0, dot))),
                         mutant.example.substring(dot + 1));
             }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.broker.network.PortReservation;
-import io.tidemark.files.ClusterFiles;
+import io.tidemark.internal.content.files.ClusterFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.tidemark.assertions.TopicAssert;
 import io.tidemark.chaos.model.Claims.Claim;
 import io.tidemark.chaos.model.Tally.Result;
-import io.tidemark.quiet.Obstacle;
+import io.tidemark.internal.observe.quiet.Obstacle;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

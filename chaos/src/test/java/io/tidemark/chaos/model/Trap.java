@@ -3,7 +3,7 @@ package io.tidemark.chaos.model;
 import io.tidemark.chaos.model.Design.Buffer;
 import io.tidemark.chaos.model.Design.Commits;
 import io.tidemark.chaos.model.Design.Reading;
-import io.tidemark.quiet.Obstacle;
+import io.tidemark.internal.observe.quiet.Obstacle;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;

@@ -7,7 +7,7 @@ import io.tidemark.broker.protocol.message.DescribeTransactionsResponse;
 import io.tidemark.broker.protocol.message.OffsetFetchRequest;
 import io.tidemark.broker.protocol.message.OffsetFetchResponse;
 import io.tidemark.broker.types.ReplicaSnapshot;
-import io.tidemark.files.ReplicaFiles;
+import io.tidemark.internal.content.files.ReplicaFiles;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
 import java.util.List;

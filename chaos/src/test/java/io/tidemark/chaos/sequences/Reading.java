@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.assertions.TidemarkAssertions;
+import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.state.PartitionState;
-import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

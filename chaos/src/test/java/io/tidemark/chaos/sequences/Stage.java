@@ -2,10 +2,10 @@ package io.tidemark.chaos.sequences;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.requests.RequestAnswer;
 import io.tidemark.settings.BackendType;
 import io.tidemark.state.PartitionState;
-import io.tidemark.waiting.Wait;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;

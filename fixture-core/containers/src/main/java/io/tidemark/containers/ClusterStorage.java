@@ -1,9 +1,9 @@
 package io.tidemark.containers;
 
 import com.github.dockerjava.api.exception.DockerException;
-import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.nodes.backends.NodeSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

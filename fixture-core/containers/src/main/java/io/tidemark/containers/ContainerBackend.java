@@ -1,16 +1,16 @@
 package io.tidemark.containers;
 
-import io.tidemark.backend.Backend;
-import io.tidemark.backend.BackendNode;
 import io.tidemark.backend.Capability;
-import io.tidemark.backend.NodeSpec;
-import io.tidemark.backend.apache.ApacheKafkaBackend;
-import io.tidemark.backend.apache.KafkaCapabilities;
-import io.tidemark.backend.process.ProcessBackend;
-import io.tidemark.backend.process.ProcessNode;
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.nodes.backends.Backend;
+import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.backends.NodeSpec;
+import io.tidemark.internal.nodes.backends.apache.ApacheKafkaBackend;
+import io.tidemark.internal.nodes.backends.apache.KafkaCapabilities;
+import io.tidemark.internal.nodes.backends.process.ProcessBackend;
+import io.tidemark.internal.nodes.backends.process.ProcessNode;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs each node in a container of its own. {@code kill} and {@code pause} are those of the container engine. Everything
- * else works as with {@link io.tidemark.backend.process.ProcessBackend}, or with {@link ApacheKafkaBackend} if the
+ * else works as with {@link io.tidemark.internal.nodes.backends.process.ProcessBackend}, or with {@link ApacheKafkaBackend} if the
  * containers run Apache Kafka.
  *
  * <p>The engine may run on another machine. If it does not see the folder of the cluster, the data is in a volume, and the

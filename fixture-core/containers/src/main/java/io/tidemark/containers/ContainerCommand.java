@@ -1,6 +1,6 @@
 package io.tidemark.containers;
 
-import io.tidemark.backend.process.JvmCommand;
+import io.tidemark.internal.nodes.backends.process.JvmCommand;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,6 +1,6 @@
 package io.tidemark.containers;
 
-import io.tidemark.backend.process.CleanupGuard;
+import io.tidemark.internal.nodes.backends.process.CleanupGuard;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.tidemark.containers;
 
-import io.tidemark.backend.apache.KafkaNodeProgram;
-import io.tidemark.backend.process.NodeProgram;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.nodes.backends.apache.KafkaNodeProgram;
+import io.tidemark.internal.nodes.backends.process.NodeProgram;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.testcontainers.containers.GenericContainer;

@@ -1,8 +1,8 @@
 package io.tidemark.containers;
 
 import com.github.dockerjava.api.DockerClient;
-import io.tidemark.backend.NodeSpec;
-import io.tidemark.backend.process.JvmCommand;
+import io.tidemark.internal.nodes.backends.NodeSpec;
+import io.tidemark.internal.nodes.backends.process.JvmCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import org.testcontainers.containers.GenericContainer;

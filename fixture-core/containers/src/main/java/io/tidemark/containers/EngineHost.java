@@ -1,8 +1,8 @@
 package io.tidemark.containers;
 
 import io.tidemark.errors.ClusterException;
-import io.tidemark.node.ClusterListeners;
-import io.tidemark.waiting.Wait;
+import io.tidemark.internal.nodes.node.ClusterListeners;
+import io.tidemark.internal.support.waiting.Wait;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.Inet4Address;

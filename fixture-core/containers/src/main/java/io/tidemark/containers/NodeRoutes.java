@@ -1,8 +1,8 @@
 package io.tidemark.containers;
 
-import io.tidemark.backend.BackendNode;
 import io.tidemark.broker.faults.control.FaultCommand.RouteLinks;
-import io.tidemark.node.ClusterListeners;
+import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.node.ClusterListeners;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

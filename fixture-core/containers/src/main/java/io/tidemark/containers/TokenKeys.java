@@ -1,9 +1,9 @@
 package io.tidemark.containers;
 
-import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.config.SecurityConfigs;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.nodes.backends.NodeSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

@@ -2,10 +2,10 @@ package io.tidemark.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.backend.Backend;
 import io.tidemark.backend.Capability;
-import io.tidemark.backend.apache.ApacheKafkaBackend;
-import io.tidemark.backend.existing.ExistingClusterBackend;
+import io.tidemark.internal.nodes.backends.Backend;
+import io.tidemark.internal.nodes.backends.apache.ApacheKafkaBackend;
+import io.tidemark.internal.nodes.backends.existing.ExistingClusterBackend;
 import io.tidemark.settings.BackendType;
 import java.io.IOException;
 import java.nio.file.Files;

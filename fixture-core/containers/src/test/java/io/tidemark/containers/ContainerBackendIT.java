@@ -9,9 +9,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.github.dockerjava.api.model.Container;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
-import io.tidemark.backend.NodeSpec;
 import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.node.ClusterListeners;
+import io.tidemark.internal.nodes.backends.NodeSpec;
+import io.tidemark.internal.nodes.node.ClusterListeners;
 import io.tidemark.settings.BackendType;
 import io.tidemark.standalone.ClientWork;
 import io.tidemark.state.NodeState;
@@ -139,7 +139,7 @@ class ContainerBackendIT {
             container.exit().join();
             assertThat(container.describeExit())
                     .startsWith("The container of broker 7 exited unexpectedly with code 1. Its last output:")
-                    .contains("at io.tidemark.backend.process.NodeProgram");
+                    .contains("at io.tidemark.internal.nodes.backends.process.NodeProgram");
         }
         assertThat(folder).isEmptyDirectory();
     }

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
-import io.tidemark.backend.NodeSpec;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.evidence.Evidence;
+import io.tidemark.internal.nodes.backends.NodeSpec;
 import io.tidemark.settings.BackendType;
 import io.tidemark.state.TimelineEvent.Kind;
 import java.io.IOException;

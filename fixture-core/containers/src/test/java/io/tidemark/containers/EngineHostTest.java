@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import io.tidemark.broker.network.PortReservation;
-import io.tidemark.node.ClusterListeners;
+import io.tidemark.internal.nodes.node.ClusterListeners;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;

@@ -1,11 +1,11 @@
 package io.tidemark.registry;
 
-import io.tidemark.registry.format.Json;
-import io.tidemark.registry.format.ParsedSchema;
+import io.tidemark.registry.internal.format.Json;
+import io.tidemark.registry.internal.format.ParsedSchema;
+import io.tidemark.registry.internal.store.RegistryState;
+import io.tidemark.registry.internal.store.SchemaStore;
+import io.tidemark.registry.internal.store.SubjectName;
 import io.tidemark.registry.schema.SchemaVersion;
-import io.tidemark.registry.store.RegistryState;
-import io.tidemark.registry.store.SchemaStore;
-import io.tidemark.registry.store.SubjectName;
 import io.tidemark.state.DecodedData;
 import io.tidemark.state.ReplicaRecord;
 import java.io.IOException;

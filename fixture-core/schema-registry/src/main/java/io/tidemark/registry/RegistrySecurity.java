@@ -1,10 +1,10 @@
 package io.tidemark.registry;
 
 import io.tidemark.Cluster;
-import io.tidemark.registry.http.Login;
-import io.tidemark.security.CertificateAuthority;
+import io.tidemark.internal.content.security.CertificateAuthority;
+import io.tidemark.internal.content.security.SecuritySpec;
+import io.tidemark.registry.internal.http.Login;
 import io.tidemark.security.Security;
-import io.tidemark.security.SecuritySpec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;

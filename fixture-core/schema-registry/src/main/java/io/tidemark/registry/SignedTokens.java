@@ -2,7 +2,7 @@ package io.tidemark.registry;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.Cluster;
-import io.tidemark.registry.format.Json;
+import io.tidemark.registry.internal.format.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;

@@ -1,12 +1,12 @@
 package io.tidemark.registry;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.registry.internal.store.Registration;
+import io.tidemark.registry.internal.store.SchemaStore;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaReference;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaVersion;
-import io.tidemark.registry.store.Registration;
-import io.tidemark.registry.store.SchemaStore;
 import java.util.List;
 import org.assertj.core.api.AssertProvider;
 

@@ -4,13 +4,13 @@ import static io.tidemark.registry.Schemas.EMPTY;
 import static io.tidemark.registry.Schemas.avro;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.registry.format.Formats;
-import io.tidemark.registry.format.Violation;
-import io.tidemark.registry.http.RegistryServer;
+import io.tidemark.registry.internal.format.Formats;
+import io.tidemark.registry.internal.format.Violation;
+import io.tidemark.registry.internal.http.RegistryServer;
+import io.tidemark.registry.internal.store.SchemaStore;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaType;
-import io.tidemark.registry.store.SchemaStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

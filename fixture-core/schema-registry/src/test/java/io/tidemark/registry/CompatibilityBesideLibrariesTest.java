@@ -10,7 +10,7 @@ import com.networknt.schema.SpecVersion;
 import io.apicurio.registry.content.TypedContent;
 import io.apicurio.registry.protobuf.rules.compatibility.ProtobufCompatibilityChecker;
 import io.apicurio.registry.rules.compatibility.CompatibilityLevel;
-import io.tidemark.registry.format.Formats;
+import io.tidemark.registry.internal.format.Formats;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaType;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.tidemark.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.tidemark.registry.format.Formats;
-import io.tidemark.registry.format.ParsedSchema;
+import io.tidemark.registry.internal.format.Formats;
+import io.tidemark.registry.internal.format.ParsedSchema;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaType;

@@ -3,7 +3,7 @@ package io.tidemark.registry;
 import static io.tidemark.registry.Schemas.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.registry.format.Json;
+import io.tidemark.registry.internal.format.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

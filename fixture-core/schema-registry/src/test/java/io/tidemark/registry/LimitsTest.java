@@ -7,10 +7,10 @@ import static io.tidemark.registry.Schemas.whole;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.registry.http.RegistryServer;
+import io.tidemark.registry.internal.http.RegistryServer;
+import io.tidemark.registry.internal.store.SchemaStore;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaType;
-import io.tidemark.registry.store.SchemaStore;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

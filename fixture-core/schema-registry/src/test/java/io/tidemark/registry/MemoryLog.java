@@ -1,12 +1,12 @@
 package io.tidemark.registry;
 
-import io.tidemark.registry.http.Login;
-import io.tidemark.registry.http.RegistryServer;
+import io.tidemark.registry.internal.http.Login;
+import io.tidemark.registry.internal.http.RegistryServer;
+import io.tidemark.registry.internal.store.SchemaStore;
+import io.tidemark.registry.internal.store.StoreLog;
+import io.tidemark.registry.internal.store.StoreRecord;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.RegistryError;
-import io.tidemark.registry.store.SchemaStore;
-import io.tidemark.registry.store.StoreLog;
-import io.tidemark.registry.store.StoreRecord;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 

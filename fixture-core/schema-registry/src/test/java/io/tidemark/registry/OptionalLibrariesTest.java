@@ -8,7 +8,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.DynamicMessage;
 import io.tidemark.broker.pattern.BoundedPattern;
-import io.tidemark.registry.format.Formats;
+import io.tidemark.registry.internal.format.Formats;
 import io.tidemark.registry.schema.SchemaType;
 import java.lang.reflect.Method;
 import java.net.URL;

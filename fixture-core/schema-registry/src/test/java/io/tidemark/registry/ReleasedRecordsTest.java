@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.registry.format.Json;
+import io.tidemark.registry.internal.format.Json;
+import io.tidemark.registry.internal.store.SchemaStore;
+import io.tidemark.registry.internal.store.StoreRecord;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaType;
-import io.tidemark.registry.store.SchemaStore;
-import io.tidemark.registry.store.StoreRecord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
-import io.tidemark.registry.format.Json;
+import io.tidemark.registry.internal.format.Json;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.registry.format.Json;
+import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.schema.SchemaSource;
 import java.io.IOException;
 import java.io.InputStream;

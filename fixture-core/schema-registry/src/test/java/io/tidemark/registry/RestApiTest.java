@@ -9,7 +9,7 @@ import static io.tidemark.registry.Schemas.proto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.registry.format.Json;
+import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaType;
 import java.io.IOException;

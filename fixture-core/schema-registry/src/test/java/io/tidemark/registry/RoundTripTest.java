@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
-import io.tidemark.registry.format.Json;
+import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaType;
 import java.io.IOException;

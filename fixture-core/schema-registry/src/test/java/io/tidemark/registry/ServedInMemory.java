@@ -2,10 +2,10 @@ package io.tidemark.registry;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.registry.http.RegistryServer;
+import io.tidemark.registry.internal.http.RegistryServer;
+import io.tidemark.registry.internal.store.SchemaStore;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaSource;
-import io.tidemark.registry.store.SchemaStore;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;

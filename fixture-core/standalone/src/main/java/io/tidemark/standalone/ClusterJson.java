@@ -4,7 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
 import io.tidemark.ClusterWork;
 import io.tidemark.GroupHandle;
-import io.tidemark.inspection.LostMarkers;
+import io.tidemark.internal.observe.inspection.LostMarkers;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;

@@ -2,7 +2,7 @@ package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterPage;
-import io.tidemark.http.HttpGuard;
+import io.tidemark.internal.support.http.HttpGuard;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -4,7 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterHabits;
 import io.tidemark.ClusterPage;
 import io.tidemark.broker.text.UserText;
-import io.tidemark.layout.DeclaredLayout;
+import io.tidemark.internal.content.layout.DeclaredLayout;
 import io.tidemark.registry.RegistrySpec;
 import io.tidemark.registry.SchemaRegistry;
 import io.tidemark.security.Security;

@@ -1,11 +1,11 @@
 package io.tidemark.standalone;
 
-import io.tidemark.backend.Backend;
-import io.tidemark.backend.BackendNode;
 import io.tidemark.backend.Capability;
-import io.tidemark.backend.InProcessBackend;
-import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.faults.event.NodeListener;
+import io.tidemark.internal.nodes.backends.Backend;
+import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.backends.InProcessBackend;
+import io.tidemark.internal.nodes.backends.NodeSpec;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
-import io.tidemark.backend.apache.ApacheKafkaBackend;
-import io.tidemark.backend.process.JvmCommand;
-import io.tidemark.backend.process.JvmProcess;
 import io.tidemark.broker.network.PortReservation;
+import io.tidemark.internal.nodes.backends.apache.ApacheKafkaBackend;
+import io.tidemark.internal.nodes.backends.process.JvmCommand;
+import io.tidemark.internal.nodes.backends.process.JvmProcess;
 import io.tidemark.settings.BackendType;
 import java.nio.file.Files;
 import java.nio.file.Path;

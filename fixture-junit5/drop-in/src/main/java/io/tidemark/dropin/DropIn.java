@@ -2,8 +2,8 @@ package io.tidemark.dropin;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.dropin.fixtures.StandIn;
-import io.tidemark.dropin.fixtures.StandIns;
+import io.tidemark.dropin.internal.fixtures.StandIn;
+import io.tidemark.dropin.internal.fixtures.StandIns;
 import java.util.List;
 
 /**

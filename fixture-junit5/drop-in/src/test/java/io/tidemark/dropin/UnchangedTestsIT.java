@@ -3,7 +3,7 @@ package io.tidemark.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.tidemark.effects.Application;
+import io.tidemark.internal.habits.effects.Application;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
@@ -116,7 +116,7 @@ class UnchangedTestsIT {
         @Test
         void isKnown() throws Exception {
             Object judged = ReflectionTestUtils.invokeMethod(
-                    Class.forName("io.tidemark.effects.JudgedCluster"), "of", DropIn.cluster());
+                    Class.forName("io.tidemark.internal.habits.effects.JudgedCluster"), "of", DropIn.cluster());
             Application application = (Application) ReflectionTestUtils.getField(judged, "application");
 
             assertThat(application.databases()).containsOnlyKeys("bills");

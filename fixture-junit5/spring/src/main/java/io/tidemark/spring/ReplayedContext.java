@@ -4,8 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.frameworks.SharedRun;
-import io.tidemark.chaos.frameworks.TestApplication;
+import io.tidemark.chaos.internal.frameworks.SharedRun;
+import io.tidemark.chaos.internal.frameworks.TestApplication;
+import io.tidemark.spring.internal.ByName;
+import io.tidemark.spring.internal.ContextIdentity;
+import io.tidemark.spring.internal.ServiceBeans;
+import io.tidemark.spring.internal.TestSetup;
 import java.net.InetSocketAddress;
 import java.sql.Driver;
 import java.sql.DriverManager;

@@ -2,8 +2,8 @@ package io.tidemark.spring;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.exactlyonce.TestReplays;
-import io.tidemark.chaos.judge.replay.ReplayedApplication;
-import io.tidemark.junit5.frameworks.SpringContexts;
+import io.tidemark.chaos.internal.replay.ReplayedApplication;
+import io.tidemark.junit5.internal.frameworks.SpringContexts;
 import java.util.Optional;
 
 /**

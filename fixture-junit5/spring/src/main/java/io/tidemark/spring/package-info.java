@@ -5,8 +5,8 @@
  *
  * <p>The module only needs to be on the class path; tests use no type but
  * {@link io.tidemark.spring.SpringBootPipeline}. Spring finds
- * {@link io.tidemark.spring.ClusterContextCustomizerFactory} by {@code META-INF/spring.factories}. The JUnit extension
- * finds {@link io.tidemark.spring.SpringClusterOwner} by {@link java.util.ServiceLoader}. Tested with Spring Boot 3.5
+ * {@link io.tidemark.spring.internal.ClusterContextCustomizerFactory} by {@code META-INF/spring.factories}. The JUnit extension
+ * finds {@link io.tidemark.spring.internal.SpringClusterOwner} by {@link java.util.ServiceLoader}. Tested with Spring Boot 3.5
  * and 4.2. Thread-safe.
  *
  * <h2>Implementation</h2>

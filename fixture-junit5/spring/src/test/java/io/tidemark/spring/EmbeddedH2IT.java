@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.engine.instances.RoutedConfig;
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.internal.engine.instances.RoutedConfig;
+import io.tidemark.chaos.internal.engine.run.RunScope;
 import io.tidemark.junit5.KafkaCluster;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

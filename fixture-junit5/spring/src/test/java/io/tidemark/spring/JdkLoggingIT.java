@@ -3,8 +3,8 @@ package io.tidemark.spring;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.logged.LogLine;
-import io.tidemark.logged.LogTap;
+import io.tidemark.internal.content.logged.LogLine;
+import io.tidemark.internal.content.logged.LogTap;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.tidemark.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.frameworks.TestApplication;
+import io.tidemark.chaos.internal.frameworks.TestApplication;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;

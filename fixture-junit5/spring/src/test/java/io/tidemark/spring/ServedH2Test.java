@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.tidemark.chaos.engine.instances.H2Server;
-import io.tidemark.chaos.judge.run.RunScope;
+import io.tidemark.chaos.internal.engine.instances.H2Server;
+import io.tidemark.chaos.internal.engine.run.RunScope;
 import java.sql.Connection;
 import java.sql.SQLException;
 import org.junit.jupiter.api.Test;

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The cluster of a test, and the usual one that the file of the application names. Each has an order. */
 @Timeout(120)
-abstract class TwoClusters {
+public abstract class TwoClusters {
     final Cluster cluster = withOrder();
-    final Cluster usual = withOrder();
+    public final Cluster usual = withOrder();
 
     @TempDir
     Path folder;
@@ -38,20 +38,20 @@ abstract class TwoClusters {
     }
 
     /** The lines of the file may use the placeholder {@code usual}. */
-    Pipeline.Factory withFile(Class<?> application, String lines) throws IOException {
+    public Pipeline.Factory withFile(Class<?> application, String lines) throws IOException {
         Path file =
                 Files.writeString(folder.resolve("own.properties"), "usual=" + usual.bootstrapServers() + "\n" + lines);
         return SpringBootPipeline.of(application, "spring.config.import=" + file.toUri());
     }
 
-    Pipeline started(Pipeline.Factory factory) {
+    public Pipeline started(Pipeline.Factory factory) {
         Pipeline pipeline = factory.create(
                 new Pipeline.Instance(0, cluster.bootstrapServers(), "orders", "", "billing", cluster.clientConfig()));
         pipeline.start();
         return pipeline;
     }
 
-    void assertBillsOnlyInTheClusterOfTheTest(Pipeline.Factory factory) throws Exception {
+    public void assertBillsOnlyInTheClusterOfTheTest(Pipeline.Factory factory) throws Exception {
         try (TestedApplication application = TestedApplication.on(cluster)) {
             application.startPipeline(factory);
             cluster.group("billing").awaitCommitted("orders", 0, 1, Duration.ofMinutes(1));

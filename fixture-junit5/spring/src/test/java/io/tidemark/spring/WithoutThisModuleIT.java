@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.Cluster;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
+import io.tidemark.spring.internal.SpringClusterOwner;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

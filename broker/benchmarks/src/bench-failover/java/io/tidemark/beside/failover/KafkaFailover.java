@@ -2,7 +2,7 @@ package io.tidemark.beside.failover;
 
 import io.tidemark.beside.ServerProcess;
 import io.tidemark.broker.network.PortReservation;
-import io.tidemark.errors.Closing;
+import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.settings.FixtureDefaults;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,12 +2,12 @@ package io.tidemark.conformance.cluster;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterHabits;
-import io.tidemark.backend.Backend;
-import io.tidemark.backend.BackendNode;
 import io.tidemark.backend.Capability;
-import io.tidemark.backend.ExistingCluster;
-import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.faults.event.NodeListener;
+import io.tidemark.internal.nodes.backends.Backend;
+import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.backends.ExistingCluster;
+import io.tidemark.internal.nodes.backends.NodeSpec;
 import io.tidemark.settings.Habit;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.tidemark.conformance.cluster;
 
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.network.PortReservation;
-import io.tidemark.errors.Closing;
+import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.settings.BackendType;
 import java.io.IOException;
 import java.io.UncheckedIOException;

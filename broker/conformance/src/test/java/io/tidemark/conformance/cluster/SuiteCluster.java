@@ -1,13 +1,13 @@
 package io.tidemark.conformance.cluster;
 
 import io.tidemark.Cluster;
-import io.tidemark.backend.Backend;
-import io.tidemark.backend.BackendNode;
-import io.tidemark.backend.NodeSpec;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.faults.control.BrokerCommand;
 import io.tidemark.broker.faults.event.NodeListener;
-import io.tidemark.errors.Closing;
+import io.tidemark.internal.nodes.backends.Backend;
+import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.backends.NodeSpec;
+import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.settings.BackendType;
 import java.util.Map;
 import java.util.Set;

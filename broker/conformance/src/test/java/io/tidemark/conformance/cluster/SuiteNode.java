@@ -2,13 +2,13 @@ package io.tidemark.conformance.cluster;
 
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.backend.BackendNode;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.faults.control.BrokerCommand;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.faults.event.NodeListener;
+import io.tidemark.internal.nodes.backends.BackendNode;
 import io.tidemark.settings.BackendType;
 import java.io.IOException;
 import java.io.UncheckedIOException;

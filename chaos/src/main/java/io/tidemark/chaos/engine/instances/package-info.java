@@ -1,6 +1,0 @@
-/** Internal: starts, stops, kills and supervises the instances of an application. Each class names its thread. */
-@NullMarked
-@org.jetbrains.annotations.ApiStatus.Internal
-package io.tidemark.chaos.engine.instances;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,6 +1,0 @@
-/** Internal: chooses the trials, each of which is one fault at one step. It needs no cluster. Used by one thread. */
-@NullMarked
-@org.jetbrains.annotations.ApiStatus.Internal
-package io.tidemark.chaos.engine.plan;
-
-import org.jspecify.annotations.NullMarked;

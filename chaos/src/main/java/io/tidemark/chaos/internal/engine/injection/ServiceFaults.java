@@ -1,0 +1,174 @@
+package io.tidemark.chaos.internal.engine.injection;
+
+import static io.tidemark.chaos.internal.engine.injection.StepFault.Trait.AT_RESPONSE;
+import static io.tidemark.chaos.internal.engine.injection.StepFault.Trait.BREAKS_CONNECTIONS;
+import static io.tidemark.chaos.internal.engine.injection.StepFault.Trait.IN_MID_BATCH;
+import static io.tidemark.chaos.internal.engine.injection.StepFault.Trait.NEEDS_FURTHER_INPUT;
+import static io.tidemark.chaos.internal.engine.injection.StepFault.Trait.REFUSES;
+import static io.tidemark.chaos.internal.engine.injection.StepFault.Trait.RESPONDS_WITH_ERROR;
+
+import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.chaos.internal.engine.injection.StepFault.Trait;
+import io.tidemark.chaos.internal.engine.traffic.InstanceActivity;
+import io.tidemark.chaos.internal.engine.traffic.RequestDisturbance;
+import io.tidemark.chaos.internal.engine.traffic.Step;
+import io.tidemark.chaos.internal.engine.traffic.Step.Role;
+import io.tidemark.chaos.internal.engine.traffic.Timing;
+import io.tidemark.chaos.internal.engine.traffic.TriggeredRequest;
+import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
+import io.tidemark.chaos.internal.proxy.Exchange;
+import io.tidemark.requests.ClientFault;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** The faults of requests to another service than Kafka. */
+final class ServiceFaults {
+    private ServiceFaults() {}
+
+    static StepFault of(ClientFault kind, String words, Predicate<Step> isPossibleAt, Trait... traits) {
+        String needs = "needs a service behind instance.jdbcUrl() or instance.addressOf()"
+                + (List.of(traits).contains(RESPONDS_WITH_ERROR) ? ", with a known protocol and without TLS" : "");
+        return new StepFault(kind, words, needs, isPossibleAt, traits).curingLoss(seen -> Cure.RETRY_AFTER_ERROR);
+    }
+
+    /** A service responds to one request with an error, and does not do its work. */
+    static StepFault error() {
+        return of(
+                        ClientFault.SERVICE_ERROR,
+                        "an error of",
+                        Step::isToService,
+                        REFUSES,
+                        RESPONDS_WITH_ERROR,
+                        IN_MID_BATCH)
+                .beginning((hit, injector) -> hit.exchange().fail())
+                .ending((hit, injector) -> "got an error for " + hit.request());
+    }
+
+    /** The connection breaks before a request arrives. */
+    static StepFault brokenConnection() {
+        return of(
+                        ClientFault.BROKEN_CONNECTION,
+                        "a broken connection at",
+                        Step::isToService,
+                        REFUSES,
+                        BREAKS_CONNECTIONS)
+                .beginning((hit, injector) -> hit.exchange().disconnect())
+                .ending((hit, injector) -> "lost its connection " + hit.point());
+    }
+
+    /** The connection breaks when the service has done the work. */
+    static StepFault lostResponse() {
+        return of(
+                        ClientFault.LOSE_SERVICE_ANSWER,
+                        "a lost answer to",
+                        ServiceFaults::isChange,
+                        BREAKS_CONNECTIONS,
+                        AT_RESPONSE)
+                .beginning((hit, injector) -> hit.exchange().disconnect())
+                .ending((hit, injector) -> "lost the answer to " + hit.request());
+    }
+
+    private static boolean isChange(Step step) {
+        return step.role() == Role.SERVICE;
+    }
+
+    /** A service fails until the application sends the record to a retry or dead letter topic, and that send fails too. */
+    static StepFault failedDeadLetter() {
+        return of(ClientFault.FAILED_SEND, "a failed dead letter after errors of", ServiceFaults::isChange, REFUSES)
+                .at((profile, possible) ->
+                        possible.limit(profile.cycle().has(WorkCycle.Trait.SENDS_AFTER_ERRORS) ? 1 : 0))
+                .beginning(ServiceFaults::failUntilUnusualSend)
+                .ending(ServiceFaults::awaitUnusualSend)
+                .curingLoss(seen -> Cure.AWAIT_DEAD_LETTER);
+    }
+
+    private static void failUntilUnusualSend(TriggeredRequest hit, FaultInjector injector) {
+        List<Step> usual = injector.traffic.cycle(hit.step().stage()).steps();
+        hit.exchange().fail();
+        hit.activity().disturb((exchange, steps) -> {
+            if (steps.contains(hit.step())) {
+                exchange.fail();
+            } else if (steps.stream().anyMatch(step -> step.isPlainSend() && !usual.contains(step))) {
+                exchange.refuse(ErrorCode.UNKNOWN_SERVER_ERROR);
+                hit.activity().heal();
+                return true;
+            }
+            return false;
+        });
+    }
+
+    private static String awaitUnusualSend(TriggeredRequest hit, FaultInjector injector) {
+        injector.waits.until(
+                injector.stretched(Outages.LONGEST), () -> hit.activity().disturbedRequests() > 0);
+        return "got errors for " + hit.request()
+                + (hit.activity().heal() > 0
+                        ? ", and then for the send that was to set the record aside"
+                        : ", and set no record aside");
+    }
+
+    /** One instance has all partitions and falls behind, so that a poll has records of several. Its first request fails. */
+    static StepFault errorInBacklog() {
+        String words = "an error in a backlog at";
+        return of(
+                        ClientFault.SERVICE_ERROR,
+                        words,
+                        Step::isToService,
+                        REFUSES,
+                        RESPONDS_WITH_ERROR,
+                        NEEDS_FURTHER_INPUT)
+                .at((profile, possible) -> {
+                    boolean showsItsPolls =
+                            profile.isInGroup() && profile.cycle().has(WorkCycle.Trait.COMMITS_PROMPTLY);
+                    return possible.filter(Step::isOutput).limit(showsItsPolls ? 1 : 0);
+                })
+                .preparing(ServiceFaults::leaveOneInstance)
+                .beginning(ServiceFaults::buildBacklog)
+                .ending(ServiceFaults::failInBacklog)
+                .curingLoss(seen -> Cure.SEEK_EACH_PARTITION);
+    }
+
+    private static void leaveOneInstance(ApplicationProfile profile, FaultInjector injector) {
+        profile.instances().stream().skip(1).forEach(injector.instances::leave);
+        injector.workload.sendMore();
+        injector.waits.until(
+                injector.stretched(Timing.REBALANCE),
+                () -> injector.workload.isAllOut() && injector.traffic.isAtRest());
+        InstanceActivity instance = injector.traffic.of(profile.instances().get(0));
+        instance.forgetInput();
+        injector.traffic.gateways().run(injector.prefetches::begin);
+        instance.disturb((exchange, steps) -> {
+            if (!instance.newInput().isEmpty()) {
+                injector.prefetches.hold(exchange);
+            }
+            return false;
+        });
+    }
+
+    private static void buildBacklog(TriggeredRequest hit, FaultInjector injector) {
+        hit.exchange().hold();
+        hit.activity().disturb((exchange, steps) -> {
+            injector.prefetches.hold(exchange);
+            return hit.isOvertaken()
+                    && hit.activity().disturbedRequests() == 0
+                    && RequestDisturbance.at(hit.step(), Exchange::fail).apply(exchange, steps);
+        });
+    }
+
+    private static String failInBacklog(TriggeredRequest hit, FaultInjector injector) {
+        injector.workload.sendMore();
+        injector.traffic.gateways().run(injector.prefetches::release);
+        injector.waits.pause(Timing.MOMENT);
+        injector.traffic.gateways().run(hit.gateway()::resume);
+        injector.waits.until(
+                injector.stretched(Timing.REBALANCE),
+                () -> hit.activity().disturbedRequests() > 0 || injector.workload.isAllOut());
+        if (hit.activity().heal() == 0) {
+            throw new CannotInject("the application worked off its backlog before a request could be made to fail");
+        }
+        // The other instances stay away until it has gone on, since a rebalance would deliver dropped records again.
+        injector.workload.sendMore();
+        injector.letOthersWork(hit);
+        return "had fallen behind in all partitions, and got an error for "
+                + hit.step().name();
+    }
+}

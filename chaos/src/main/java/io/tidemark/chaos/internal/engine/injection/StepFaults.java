@@ -1,0 +1,69 @@
+package io.tidemark.chaos.internal.engine.injection;
+
+import io.tidemark.requests.ClientFault;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** The list of all faults. Those that find the most mistakes in the least time come first. */
+public final class StepFaults {
+    private StepFaults() {}
+
+    public static List<StepFault> all() {
+        return List.of(
+                Kills.AFTER,
+                Kills.BEFORE,
+                Kills.duringSlowStep(false),
+                Kills.duringSlowStep(true),
+                Kills.timed(1),
+                Kills.timed(2),
+                Kills.timed(3),
+                ServiceFaults.error(),
+                ServiceFaults.lostResponse(),
+                RequestFaults.failedSend(),
+                RequestFaults.abortableError(),
+                RequestFaults.slowRequest(),
+                Kills.orderlyStop(),
+                ServiceFaults.brokenConnection(),
+                RequestFaults.lostResponse(),
+                RequestFaults.retriableError(),
+                Outages.serviceAway(),
+                ServiceFaults.failedDeadLetter(),
+                NewMembers.duringStep(),
+                NewMembers.afterFetch(),
+                LeaderFaults.move(),
+                LeaderFaults.crash(),
+                Zombie.fault(),
+                RequestFaults.transactionTimeout(),
+                ServiceFaults.errorInBacklog(),
+                Outages.repeatedErrors(),
+                LeaderFaults.coordinatorMove(),
+                RequestFaults.slowSend(),
+                InputFaults.timestamps(false),
+                InputFaults.timestamps(true),
+                InputFaults.tombstones(),
+                InputFaults.duplicates(),
+                InputFaults.unreadable(),
+                InputFaults.addedPartition());
+    }
+
+    /** Returns the kinds that every application must survive. */
+    public static Set<ClientFault> byDefault() {
+        return EnumSet.complementOf(EnumSet.of(
+                ClientFault.MOVE_COORDINATOR,
+                ClientFault.SLOW_SEND,
+                ClientFault.UNORDERED_TIMESTAMPS,
+                ClientFault.TOMBSTONES,
+                ClientFault.DUPLICATE_INPUT,
+                ClientFault.UNREADABLE_INPUT,
+                ClientFault.ADDED_PARTITIONS));
+    }
+
+    public static StepFault kill(boolean isAfterwards) {
+        return isAfterwards ? Kills.AFTER : Kills.BEFORE;
+    }
+
+    public static StepFault newMember() {
+        return NewMembers.duringStep();
+    }
+}

@@ -1,0 +1,53 @@
+package io.tidemark.chaos.internal.engine.instances;
+
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Follows the threads that poll for one instance in this JVM. Their stack traces show what no request does. */
+final class ConsumerThreads {
+    private static final String CONSUMER = "org.apache.kafka.clients.consumer.KafkaConsumer";
+
+    /** The classes in which Spring for Apache Kafka retries a batch, and backs off before it retries a record. */
+    private static final Set<String> RETRYING = Set.of(
+            "org.springframework.kafka.listener.ErrorHandlingUtils",
+            "org.springframework.kafka.listener.FailedRecordTracker");
+
+    private final Set<Thread> polling = new HashSet<>();
+
+    /** Notes which of the threads of the instance are in a consumer now. */
+    void note(List<Thread> threads) {
+        threads.stream()
+                .filter(thread -> !thread.getName().startsWith("kafka-") && !polling.contains(thread))
+                .filter(thread -> has(
+                        thread.getStackTrace(), frame -> frame.getClassName().equals(CONSUMER)))
+                .forEach(polling::add);
+    }
+
+    /** Returns true if each thread that has polled has ended, or its task has. */
+    boolean areGone() {
+        return !polling.isEmpty()
+                && polling.stream().allMatch(thread -> !thread.isAlive() || awaitsTask(thread.getStackTrace()));
+    }
+
+    /** A scheduled executor may run the task again, after a pause. */
+    private static boolean awaitsTask(StackTraceElement[] stack) {
+        return has(
+                        stack,
+                        frame -> frame.getClassName().equals("java.util.concurrent.ThreadPoolExecutor")
+                                && frame.getMethodName().equals("getTask"))
+                && !has(stack, frame -> frame.getClassName().endsWith("$DelayedWorkQueue"));
+    }
+
+    /** Returns true if a thread is between two attempts at records that it keeps in memory. */
+    boolean areRetrying() {
+        return polling.stream()
+                .anyMatch(thread -> has(thread.getStackTrace(), frame -> RETRYING.contains(frame.getClassName())));
+    }
+
+    private static boolean has(StackTraceElement[] stack, Predicate<StackTraceElement> frame) {
+        return Arrays.stream(stack).anyMatch(frame);
+    }
+}

@@ -1,0 +1,6 @@
+/** Internal: the typed result of a run, and the one function that concludes from it. */
+@NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
+package io.tidemark.chaos.internal.engine.result;
+
+import org.jspecify.annotations.NullMarked;

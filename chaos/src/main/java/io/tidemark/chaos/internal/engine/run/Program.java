@@ -1,0 +1,42 @@
+package io.tidemark.chaos.internal.engine.run;
+
+import io.tidemark.chaos.internal.engine.result.Coverage;
+import io.tidemark.chaos.internal.proxy.Gateway;
+
+/** An instance of the application, as the test has described it. */
+public interface Program {
+    void start();
+
+    void stop();
+
+    /** Ends an instance whose connections were cut. */
+    void kill();
+
+    boolean isProcess();
+
+    /** Returns true if it has stopped its work for good. */
+    boolean hasEnded();
+
+    /** Says that faults may crash it from now on, after which the caller starts it again. */
+    void expectCrashes();
+
+    /** Fails if it cannot run at all. */
+    void requireRunning();
+
+    /** Returns what a process has printed last; empty for an application in this JVM. */
+    String lastOutput();
+
+    /** Creates the program for each start of an instance. */
+    @FunctionalInterface
+    interface Factory {
+        Program behind(Gateway gateway);
+
+        /** Starts a program that it has created. */
+        default void start(Program program, Gateway gateway) {
+            program.start();
+        }
+
+        /** Adds what only the programs know to the report, when all have stopped. */
+        default void report(Coverage coverage) {}
+    }
+}

@@ -1,0 +1,202 @@
+package io.tidemark.chaos.internal.engine.traffic;
+
+import io.tidemark.broker.protocol.message.EndTxnRequest;
+import io.tidemark.broker.protocol.message.ProduceRequest;
+import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
+import io.tidemark.chaos.internal.engine.result.Moment;
+import io.tidemark.chaos.internal.proxy.Exchange;
+import io.tidemark.chaos.internal.proxy.Gateway;
+import io.tidemark.chaos.internal.time.SystemTime;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.WeakHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What the instances have got and done, in order. It keeps the newest entries. Thread-safe. */
+public final class Journal {
+    private static final int MOST_ENTRIES = 50_000;
+
+    private final Deque<Entry> entries = new ArrayDeque<>();
+    private final Map<Exchange, Entry> unanswered = new WeakHashMap<>();
+    /** The offsets that the open transaction of each instance has. */
+    private final Map<Gateway, Map<String, Long>> inTransaction = new WeakHashMap<>();
+
+    private final Map<String, Long> committed = new HashMap<>();
+    private final Map<String, Long> advancedNanos = new HashMap<>();
+    private final Map<String, Long> delivered = new HashMap<>();
+    private boolean hasRedeliveredCommitted;
+    private long advances;
+
+    /**
+     * The records of one partition in the answer to a fetch.
+     *
+     * @param lastOfFirstBatch a consumer skips the records of this batch that it has not asked for
+     */
+    record Delivery(String partition, long firstOffset, long lastOfFirstBatch, long lastOffset) {}
+
+    /** One event. A step changes when it is answered. */
+    static final class Entry {
+        final long nanos = SystemTime.nanos();
+        final int instance;
+        final Moment.Kind kind;
+        String text;
+        /** The trial that a fault belongs to. */
+        String trial = "";
+
+        @Nullable
+        Delivery delivery;
+        /** The offsets that take effect with this step. */
+        Map<String, Long> commits = Map.of();
+        /** Empty if a step has succeeded. */
+        String failure = "";
+
+        Entry(int instance, Moment.Kind kind, String text) {
+            this.instance = instance;
+            this.kind = kind;
+            this.text = text;
+        }
+    }
+
+    private Entry add(int instance, Moment.Kind kind, String text) {
+        if (entries.size() == MOST_ENTRIES) {
+            entries.removeFirst();
+        }
+        entries.addLast(new Entry(instance, kind, text));
+        return entries.getLast();
+    }
+
+    /** Notes that an instance starts or ends. */
+    public synchronized void onLife(int instance, String text) {
+        add(instance, Moment.Kind.LIFE, text);
+    }
+
+    public synchronized void onFault(int instance, String trial) {
+        add(instance, Moment.Kind.FAULT, trial).trial = trial;
+    }
+
+    synchronized void onDelivery(int instance, Delivery delivery) {
+        add(instance, Moment.Kind.DELIVERED, "").delivery = delivery;
+        delivered.merge(delivery.partition(), delivery.lastOffset() + 1, Math::max);
+        hasRedeliveredCommitted |= delivery.lastOfFirstBatch() < committed.getOrDefault(delivery.partition(), 0L);
+    }
+
+    synchronized void onRequest(Exchange exchange, List<Step> steps) {
+        Map<String, Long> offsets = Offsets.committedBy(exchange);
+        String name = steps.stream().map(Step::name).collect(Collectors.joining(", "));
+        if (exchange.request() instanceof TxnOffsetCommitRequest) {
+            inTransaction
+                    .computeIfAbsent(exchange.gateway(), none -> new HashMap<>())
+                    .putAll(offsets);
+            offsets = Map.of();
+        } else if (exchange.request() instanceof EndTxnRequest end) {
+            Map<String, Long> open = Objects.requireNonNullElse(inTransaction.remove(exchange.gateway()), Map.of());
+            offsets = end.committed() ? open : Map.of();
+            name = end.committed() ? name : "END_TXN (abort)";
+        } else if (exchange.statement().equalsIgnoreCase("ROLLBACK")) {
+            name = "request to " + exchange.service() + " (ROLLBACK)";
+        }
+        if (!name.isEmpty()) {
+            Entry entry = add(exchange.gateway().instance(), Moment.Kind.STEP, name);
+            entry.commits = offsets;
+            boolean hasAnswer = !(exchange.request() instanceof ProduceRequest produce && produce.acks() == 0);
+            entry.failure = hasAnswer ? "did not get through" : "";
+            unanswered.put(exchange, entry);
+        }
+    }
+
+    synchronized void onAnswer(Exchange exchange) {
+        Entry entry = unanswered.remove(exchange);
+        if (entry != null) {
+            entry.failure = Offsets.errorIn(exchange.answer())
+                    .map(error -> "got " + error.name())
+                    .orElse("");
+            if (entry.failure.isEmpty()) {
+                entry.commits.forEach((partition, offset) -> {
+                    if (offset > committed(partition)) {
+                        advances++;
+                        advancedNanos.put(partition, SystemTime.nanos());
+                    }
+                });
+                committed.putAll(entry.commits);
+            }
+        }
+    }
+
+    /** Returns true if an instance has got records again that were committed, as one that builds a view from the log does. */
+    public synchronized boolean hasRedeliveredCommitted() {
+        return hasRedeliveredCommitted;
+    }
+
+    /** Returns true if a request gives a transaction an offset past all records that were delivered from its partition. */
+    synchronized boolean commitsNextOffset(Exchange exchange) {
+        return exchange.request() instanceof TxnOffsetCommitRequest
+                && Offsets.committedBy(exchange).entrySet().stream()
+                        .anyMatch(
+                                offset -> offset.getValue() >= delivered.getOrDefault(offset.getKey(), Long.MAX_VALUE));
+    }
+
+    /** Returns how often a committed offset has risen. */
+    public synchronized long advances() {
+        return advances;
+    }
+
+    public synchronized boolean hasCommits() {
+        return !committed.isEmpty();
+    }
+
+    public synchronized boolean hasCommitsIn(String topic) {
+        return committed.keySet().stream()
+                .anyMatch(partition ->
+                        partition.substring(0, partition.lastIndexOf('-')).equals(topic));
+    }
+
+    /** Returns the offset that an instance has committed last; 0 if none has. */
+    public synchronized long committed(String partition) {
+        return committed.getOrDefault(partition, 0L);
+    }
+
+    /** Returns true if the committed offset of a partition has risen within this time. */
+    public synchronized boolean hasAdvancedWithin(String partition, Duration time) {
+        Long nanos = advancedNanos.get(partition);
+        return nanos != null && !SystemTime.hasPassed(time, nanos);
+    }
+
+    /** Returns a number that rises when records below these end offsets are first delivered, and when they are committed. */
+    public synchronized long progressUpTo(Map<String, Long> endOffsets) {
+        return endOffsets.entrySet().stream()
+                .mapToLong(end -> Math.min(end.getValue(), delivered.getOrDefault(end.getKey(), 0L))
+                        + Math.min(end.getValue(), committed(end.getKey())))
+                .sum();
+    }
+
+    /** Returns true if the instances have got records up to these end offsets, by partition. */
+    public synchronized boolean hasDelivered(Map<String, Long> endOffsets) {
+        return endOffsets.entrySet().stream()
+                .allMatch(end -> delivered.getOrDefault(end.getKey(), 0L) >= end.getValue());
+    }
+
+    /** Returns what has followed the fault at a step, in a journal with one fault. */
+    public synchronized Aftermath aftermathAt(Step step) {
+        return Aftermath.of(List.copyOf(entries), step);
+    }
+
+    /** Returns how often a step was requested, whatever the answer. */
+    public synchronized long requestsOf(Step step) {
+        return entries.stream().filter(entry -> entry.text.equals(step.name())).count();
+    }
+
+    /**
+     * Returns the trace of a record through the instances.
+     *
+     * @param trial the trial after which its output was wrong; may be empty
+     */
+    public synchronized List<Moment> traceOf(String partition, long offset, String trial) {
+        return new RecordTrace(List.copyOf(entries), partition, offset).moments(trial);
+    }
+}

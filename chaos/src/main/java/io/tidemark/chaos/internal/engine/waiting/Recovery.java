@@ -1,0 +1,183 @@
+package io.tidemark.chaos.internal.engine.waiting;
+
+import io.tidemark.chaos.internal.engine.waiting.StallDiagnosis.Fact;
+import java.time.Duration;
+
+/**
+ * One wait for missing output: looks and diagnoses in, decisions out. The driver ends the wait when nothing is missing.
+ *
+ * <pre>
+ *              stalled, and a restart may hide a loss: SEND_MORE
+ *   WAITING ------------------------------------------------------> PROMPTED
+ *      |                                                               |
+ *      +-------------------------------+-------------------------------+
+ *                                      |  stalled, and a restart hides nothing: RESTART
+ *                                      |  out of patience: RESTART_IN_DOUBT
+ *                                      v
+ *                                  RESTARTED
+ *
+ *   any state, once:  the records are kept nowhere: RESTART_ALL
+ *   any state:        out of patience, and a job has finished: RESTART_FINISHED
+ *   any state:        out of patience, and nothing is left to try: GIVE_UP or GIVE_UP_UNPROVEN
+ * </pre>
+ *
+ * The application has <i>stalled</i> if the number of missing outputs has not fallen for a while. The patience begins again
+ * at any progress, so a slow application only makes the wait longer.
+ */
+public final class Recovery {
+    private enum State {
+        WAITING,
+        PROMPTED,
+        RESTARTED
+    }
+
+    private final Timeouts timeouts;
+    private final String fault;
+    private final EarlierStalls earlierStalls;
+
+    private State state = State.WAITING;
+    private boolean hasRestartedAll;
+    private boolean hasRestartedFinished;
+    private int leastMissing = Integer.MAX_VALUE;
+    private boolean expectsMoreMissing;
+    private long work = Long.MIN_VALUE;
+
+    private long lookNanos;
+    private boolean wasLastGapLong;
+    /** The time since the beginning, without that in which the JVM stood still. The next fields are values of it. */
+    private long elapsedNanos;
+
+    private long outputNanos;
+    private long progressNanos;
+    private long examinedNanos;
+    private long diagnosedNanos;
+
+    /** @param fault names what has disturbed the application; equal for faults that raise the same question */
+    public Recovery(Timeouts timeouts, String fault, EarlierStalls earlierStalls, long nowNanos) {
+        this.timeouts = timeouts;
+        this.fault = fault;
+        this.earlierStalls = earlierStalls;
+        this.lookNanos = nowNanos;
+    }
+
+    /** Returns {@code WAIT}, {@code EXAMINE} or {@code DIAGNOSE}. */
+    public RecoveryDecision onLook(OutputStatus look, long nowNanos) {
+        advanceTo(nowNanos);
+        if (look.missing() < leastMissing) {
+            hasRestartedFinished = false;
+            outputNanos = elapsedNanos;
+            progressNanos = elapsedNanos;
+        }
+        leastMissing = expectsMoreMissing ? look.missing() : Math.min(leastMissing, look.missing());
+        expectsMoreMissing = false;
+        if (look.work() > work) {
+            work = look.work();
+            progressNanos = elapsedNanos;
+        }
+        if (look.hasChanged()) {
+            examinedNanos = elapsedNanos;
+        }
+        boolean isExaminationDue = hasPassed(timeouts.quiet(), examinedNanos);
+        boolean isDiagnosisDue = (isOutOfPatience() || isSilentFor(timeouts.quiet()) || hasStalled())
+                && hasPassed(Timeouts.BETWEEN_DIAGNOSES, diagnosedNanos);
+        // They take turns, so that slow looks starve neither.
+        if (isExaminationDue && (!isDiagnosisDue || examinedNanos <= diagnosedNanos)) {
+            examinedNanos = elapsedNanos;
+            return RecoveryDecision.EXAMINE;
+        }
+        return isDiagnosisDue ? RecoveryDecision.DIAGNOSE : RecoveryDecision.WAIT;
+    }
+
+    /** Says that the driver has sent more input, whose output is missing at the next look. */
+    public void onInput() {
+        expectsMoreMissing = true;
+    }
+
+    /** Answers the {@code DIAGNOSE} of the last look. */
+    public RecoveryDecision onDiagnosis(StallDiagnosis seen) {
+        diagnosedNanos = elapsedNanos;
+        boolean isDue = isOutOfPatience()
+                || (hasStalled() && !seen.has(Fact.ACTIVE))
+                || (seen.has(Fact.CUT_OFF) && earlierStalls.neverReconnects() && isSilentFor(timeouts.quiet()));
+        boolean isIdle = seen.has(Fact.AT_REST) && isSilentFor(timeouts.quiet().multipliedBy(2));
+        if (seen.has(Fact.KEPT_NOWHERE) && !hasRestartedAll && (isDue || isIdle)) {
+            hasRestartedAll = true;
+            return restart(RecoveryDecision.RESTART_ALL, seen);
+        }
+        if (isDue && seen.has(Fact.DISTURBED) && state != State.RESTARTED) {
+            return helpDisturbed(seen);
+        }
+        if (!isOutOfPatience()) {
+            return RecoveryDecision.WAIT;
+        }
+        if (seen.has(Fact.FINISHED) && !hasRestartedFinished) {
+            hasRestartedFinished = true;
+            return restart(RecoveryDecision.RESTART_FINISHED, seen);
+        }
+        return seen.has(Fact.UNRESPONSIVE) ? RecoveryDecision.GIVE_UP_UNPROVEN : RecoveryDecision.GIVE_UP;
+    }
+
+    private RecoveryDecision helpDisturbed(StallDiagnosis seen) {
+        if (seen.has(Fact.RESTART_HIDES_NOTHING)) {
+            state = State.RESTARTED;
+            return restart(RecoveryDecision.RESTART, seen);
+        }
+        // A second long wait could only raise the same question again.
+        boolean isOpen = earlierStalls.isOpen(fault) && state == State.PROMPTED;
+        if (isOutOfPatience() || (isOpen && hasPassed(timeouts.stalled(), progressNanos))) {
+            state = State.RESTARTED;
+            earlierStalls.onDoubt(fault);
+            return restart(RecoveryDecision.RESTART_IN_DOUBT, seen);
+        }
+        if (state == State.WAITING && hasStalled()) {
+            state = State.PROMPTED;
+            onInput();
+            return RecoveryDecision.SEND_MORE;
+        }
+        return RecoveryDecision.WAIT;
+    }
+
+    private RecoveryDecision restart(RecoveryDecision how, StallDiagnosis seen) {
+        if (seen.has(Fact.CUT_OFF)) {
+            earlierStalls.onCutOff();
+        }
+        outputNanos = elapsedNanos;
+        progressNanos = elapsedNanos;
+        return how;
+    }
+
+    /** Returns for how long no missing output has come. */
+    public Duration silence() {
+        return Duration.ofNanos(elapsedNanos - outputNanos);
+    }
+
+    /** Returns true if a restart of all instances has not brought the output. */
+    public boolean suspectsLoss() {
+        return hasRestartedAll && isSilentFor(timeouts.quiet());
+    }
+
+    /** Of several long gaps in a row only the first is left out: the looks themselves are slow. */
+    private void advanceTo(long nowNanos) {
+        long gapNanos = nowNanos - lookNanos;
+        boolean isLong = gapNanos > Timeouts.LONG_GAP.toNanos();
+        elapsedNanos += isLong && !wasLastGapLong ? 0 : gapNanos;
+        wasLastGapLong = isLong;
+        lookNanos = nowNanos;
+    }
+
+    private boolean isOutOfPatience() {
+        return hasPassed(timeouts.patience(), progressNanos);
+    }
+
+    private boolean hasStalled() {
+        return isSilentFor(timeouts.stalled());
+    }
+
+    private boolean isSilentFor(Duration time) {
+        return hasPassed(time, outputNanos);
+    }
+
+    private boolean hasPassed(Duration time, long sinceNanos) {
+        return Duration.ofNanos(elapsedNanos - sinceNanos).compareTo(time) >= 0;
+    }
+}

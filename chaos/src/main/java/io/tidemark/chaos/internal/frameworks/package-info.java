@@ -1,0 +1,15 @@
+/**
+ * Internal: all that the modules for Spring and Kafka Connect may use of {@code tidemark-chaos}, beside its API.
+ *
+ * <ul>
+ *   <li>A pipeline of a framework asks the {@link io.tidemark.chaos.internal.frameworks.InstanceContext} of its instance, and finds the addresses
+ *       in its settings with {@link io.tidemark.chaos.internal.frameworks.ServiceUrls}.
+ *   <li>A framework offers the application of a test to replays as a {@link io.tidemark.chaos.internal.frameworks.TestApplication}.
+ *   <li>Processes that no verdict starts get their gateways from {@link io.tidemark.chaos.internal.frameworks.ProcessGateways}.
+ * </ul>
+ */
+@NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
+package io.tidemark.chaos.internal.frameworks;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,199 @@
+package io.tidemark.chaos.internal.numbered;
+
+import io.tidemark.chaos.internal.engine.result.Coverage;
+import io.tidemark.chaos.internal.engine.result.Violation;
+import io.tidemark.chaos.internal.engine.traffic.Traffic;
+import io.tidemark.chaos.internal.numbered.described.Observation;
+import io.tidemark.chaos.internal.numbered.described.Observation.Content;
+import io.tidemark.chaos.internal.numbered.described.Observation.Input;
+import io.tidemark.chaos.internal.numbered.described.Observation.Output;
+import io.tidemark.chaos.internal.numbered.described.TopicReader;
+import io.tidemark.chaos.internal.numbered.readers.Places;
+import io.tidemark.chaos.internal.numbered.recording.ApplicationUnderTest;
+import io.tidemark.chaos.internal.numbered.trials.Backlog;
+import io.tidemark.chaos.internal.numbered.trials.RunState;
+import io.tidemark.chaos.internal.numbered.trials.Supervisor;
+import io.tidemark.chaos.internal.numbered.trials.TwinCheck;
+import io.tidemark.chaos.internal.numbered.twins.Rounds;
+import io.tidemark.chaos.internal.numbered.twins.Write;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/** Compares the twins of a real application. It adds what depends on its stores and its logs. */
+final class EffectsCheck extends TwinCheck {
+    private final ApplicationUnderTest application;
+    private final Description test;
+    private final SeededInput input;
+    private final Traffic traffic;
+    private final Coverage coverage;
+    private final Supplier<Rejection> rejections;
+    private final Description.Effects settings;
+    private final LiveSubject subject;
+    private final Places reader;
+    private final long firstFreeInInput;
+    private long changesAtLook = -1;
+    private Optional<String> firstError = Optional.empty();
+
+    EffectsCheck(
+            Description test,
+            Traffic traffic,
+            SeededInput input,
+            RunState run,
+            Supervisor supervisor,
+            Backlog backlog,
+            LiveSubject subject,
+            Supplier<Rejection> rejections) {
+        super(
+                run,
+                supervisor,
+                backlog,
+                subject,
+                Objects.requireNonNull(test.effects()).allowances());
+        this.application = subject.application();
+        this.test = test;
+        this.input = input;
+        this.traffic = traffic;
+        this.coverage = run.coverage;
+        this.rejections = rejections;
+        this.settings = Objects.requireNonNull(test.effects());
+        this.subject = subject;
+        this.reader = subject.reader;
+        this.firstFreeInInput = input.wasUsed(test.inputs()) ? afterEarlierInput() : 0;
+    }
+
+    /** Returns the first number after the input that an earlier verdict on the same cluster has left. */
+    private long afterEarlierInput() {
+        try (TopicReader earlier =
+                new TopicReader(test.cluster(), test.inputs(), "read_uncommitted", record -> numbersIn(record)
+                        .map(number -> new Content(number, record.topic(), "", ""))
+                        .toList())) {
+            return settings.rounds()
+                    .after(earlier.readToEnd(test.patience()).stream().mapToLong(Output::number));
+        }
+    }
+
+    @Override
+    protected boolean warmUp() {
+        for (String name : settings.logins().unrouted()) {
+            if (!settings.allowances().ignores(name)) {
+                throw new IllegalStateException("The data source [" + name
+                        + "] is not behind the proxy, so the test can neither inject faults into its"
+                        + " requests nor compare its rows. Give the application a URL with a host and a"
+                        + " port, such as that of a container or of H2's TCP server;"
+                        + " or leave it out with ignoring(\"" + name + "\")");
+            }
+        }
+        input.beginTrial("");
+        reader.survey(true);
+        try (Rejection rejection = rejections.get()) {
+            boolean hasEffects = recorder.warmUp(() -> {
+                rejection.checkDeadLetters();
+                rejection.check(false);
+                skipInputOfEarlierRuns();
+                lookForFirstEffect();
+            });
+            rejection.check(!hasEffects);
+            firstError = rejection.firstError();
+            return hasEffects;
+        }
+    }
+
+    /** Sends a round with unused numbers if the first has had no effect: an application writes nothing for ids of an earlier run. */
+    private void skipInputOfEarlierRuns() {
+        if (count(false) == 0 && application.isConsumed() && firstFreeNumber() > input.nextNumber()) {
+            input.skipTo(firstFreeNumber());
+            subject.send(Rounds.SIZE);
+        }
+    }
+
+    /**
+     * Looks closely if the first round seems to have no effect, and sends one more. The first reading of a table may follow the first
+     * write. Then only the next round shows that the application deletes the test's rows there, or changes it without naming it.
+     */
+    private void lookForFirstEffect() {
+        long changes = traffic.services().allChanges();
+        boolean mayHaveWritten = test.preparation() != null || changes > 0;
+        if (mayHaveWritten && changes != changesAtLook && count(false) == 0 && isPastInput()) {
+            subject.readClosely();
+            if (changesAtLook < 0 && count(false) == 0 && !input.closesWindows()) {
+                subject.send(Rounds.SIZE);
+            }
+            changesAtLook = changes;
+        }
+    }
+
+    private boolean isPastInput() {
+        return application.isConsumed()
+                && (application.commits().areDone()
+                        || (!application.isBusy() && !subject.last().places().isEmpty()));
+    }
+
+    @Override
+    protected void learn() {
+        // Skips the numbers of an earlier run, which a service may have shown only now.
+        input.skipTo(firstFreeNumber());
+        super.learn();
+        reader.survey(false);
+    }
+
+    @Override
+    protected String whyNoEffect() {
+        return reader.writes().stream()
+                .filter(write -> !write.is(Write.Fact.ONLY_AT_START)
+                        && !settings.allowances().ignores(write.service()))
+                .filter(write -> !write.unread().isEmpty())
+                .findFirst()
+                .map(write -> "no effect was seen, because the test cannot read "
+                        + (write.is(Write.Fact.DECLARED) ? write.service() : "what the application writes") + ": "
+                        + write.unread())
+                .orElseGet(super::whyNoEffect);
+    }
+
+    @Override
+    protected Stream<String> suspicions() {
+        return Stream.of(
+                        reader.suspicions().stream(),
+                        firstError.map(error -> "At its first records, the application met " + error + ".").stream(),
+                        Stream.ofNullable(test.inputRecords()).flatMap(records -> records.describe().stream()))
+                .flatMap(sentences -> sentences);
+    }
+
+    @Override
+    public long firstFreeNumber() {
+        return Math.max(firstFreeInInput, reader.firstFreeNumber(settings.rounds()));
+    }
+
+    @Override
+    public List<ProducerRecord<byte[], byte[]>> decoded(List<ProducerRecord<byte[], byte[]>> records) {
+        return subject.binary.decoded(records);
+    }
+
+    @Override
+    public boolean leavesNoTrace() {
+        return model().isPresent()
+                && traffic.topics().written().keySet().stream()
+                        .noneMatch(topic -> traffic.topics().isRead(topic) || topic.endsWith("-changelog"))
+                && (!traffic.services().hasQueries() || (reader.readsAllServices() && super.leavesNoTrace()));
+    }
+
+    @Override
+    public List<Violation> finish(List<Input> inputs, Observation.Background background) {
+        subject.readClosely();
+        return super.finish(inputs, background);
+    }
+
+    @Override
+    protected void reportLimits() {
+        subject.binary.questions().forEach(coverage::ask);
+        reader.report(coverage);
+    }
+
+    @Override
+    public void close() {
+        reader.close();
+    }
+}

@@ -1,0 +1,195 @@
+package io.tidemark.chaos.internal.numbered;
+
+import io.tidemark.chaos.internal.engine.instances.Instances;
+import io.tidemark.chaos.internal.engine.instances.LoggedExceptions;
+import io.tidemark.chaos.internal.engine.instances.SourceCalls;
+import io.tidemark.chaos.internal.engine.report.RunOutput;
+import io.tidemark.chaos.internal.engine.traffic.Traffic;
+import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
+import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
+import io.tidemark.chaos.internal.engine.waiting.StallDiagnosis.Fact;
+import io.tidemark.chaos.internal.numbered.described.LongTransactions;
+import io.tidemark.chaos.internal.numbered.described.Observation.Input;
+import io.tidemark.chaos.internal.numbered.recording.ApplicationUnderTest;
+import io.tidemark.chaos.internal.time.Time;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Real instances behind their gateways, with the input of a run. */
+final class LiveApplication implements ApplicationUnderTest {
+    private final Description test;
+    private final Traffic traffic;
+    private final Instances instances;
+    private final SeededInput input;
+    private final InputFates fates;
+    private final Time time;
+    private final RunOutput output;
+    private final LoggedExceptions log;
+
+    LiveApplication(
+            Description test,
+            Traffic traffic,
+            Instances instances,
+            SeededInput input,
+            InputFates fates,
+            Time time,
+            RunOutput output,
+            LoggedExceptions log) {
+        this.test = test;
+        this.traffic = traffic;
+        this.instances = instances;
+        this.input = input;
+        this.fates = fates;
+        this.time = time;
+        this.output = output;
+        this.log = log;
+    }
+
+    @Override
+    public Time time() {
+        return time;
+    }
+
+    @Override
+    public List<Input> inputs() {
+        return fates.now();
+    }
+
+    @Override
+    public void beginTrial(String name) {
+        beginLog(name);
+        input.beginTrial(name);
+    }
+
+    /** Lets what the application logs from now on belong to a trial. */
+    void beginLog(String trial) {
+        output.beginLog(trial);
+        log.beginTrial();
+    }
+
+    /** Returns the exception that the application has printed in this trial, if there is one. */
+    List<String> printed() {
+        return output.printedException().stream().toList();
+    }
+
+    @Override
+    public void beginErrors() {
+        fates.beginErrors();
+    }
+
+    @Override
+    public void sendBatch() {
+        input.sendBatch();
+    }
+
+    @Override
+    public void sendBehind(List<String> keys) {
+        input.sendBehind(keys);
+    }
+
+    @Override
+    public void completeRound() {
+        input.completeRound();
+    }
+
+    @Override
+    public boolean isDelivered() {
+        return input.source().map(SourceCalls::isIdle).orElseGet(() -> traffic.journal()
+                .hasDelivered(input.endOffsets()));
+    }
+
+    @Override
+    public boolean isAtRest() {
+        return traffic.isAtRest();
+    }
+
+    @Override
+    public Commits commits() {
+        if (test.source() != null) {
+            return Commits.NOT_NEEDED;
+        }
+        if (input.commits.haveReached(input.endOffsets())) {
+            return Commits.ALL;
+        }
+        return input.commits.committed().isEmpty() ? Commits.NONE : Commits.SOME;
+    }
+
+    @Override
+    public boolean isBusy() {
+        return instances.running().stream()
+                .map(started -> traffic.of(started.instance()))
+                .anyMatch(instance -> instance.hasFetched()
+                        && !instance.group().isPolling()
+                        && !instance.group().isJoining());
+    }
+
+    @Override
+    public boolean areGroupsStable(boolean isPatient) {
+        return traffic.groups().areStable(instances::isAway, isPatient);
+    }
+
+    @Override
+    public long progress() {
+        return traffic.journal().progressUpTo(input.endOffsets());
+    }
+
+    @Override
+    public int deliveries() {
+        return traffic.fetches();
+    }
+
+    @Override
+    public long serviceRequests() {
+        return traffic.services().exchanges();
+    }
+
+    @Override
+    public int starts() {
+        return instances.starts();
+    }
+
+    @Override
+    public boolean isDisturbed() {
+        return instances.hasDisturbed();
+    }
+
+    @Override
+    public boolean holdsOnlyMemoryAndFiles() {
+        return instances.stages() == 1
+                && instances.canKill(0)
+                && !instances.isProcess(0)
+                && LongTransactions.isNothingOpen(test.cluster(), test.outputTopics());
+    }
+
+    @Override
+    public List<WorkCycle> cycles() {
+        return IntStream.range(0, instances.stages()).mapToObj(traffic::cycle).toList();
+    }
+
+    @Override
+    public List<String> logged() {
+        return log.quotes();
+    }
+
+    @Override
+    public Set<Fact> diagnose(Duration silence) {
+        return new Diagnostics(test, traffic, instances, input).diagnose(silence);
+    }
+
+    @Override
+    public void restart(RecoveryDecision how) {
+        switch (how) {
+            case RESTART_ALL -> instances.restartAll();
+            case RESTART_FINISHED -> instances.restartFinished();
+            default -> instances.restartDisturbed();
+        }
+    }
+
+    @Override
+    public void restartCleanly() {
+        instances.leave(0);
+        instances.start(0);
+    }
+}

@@ -1,0 +1,237 @@
+package io.tidemark.chaos.internal.numbered;
+
+import io.tidemark.Cluster;
+import io.tidemark.chaos.internal.engine.injection.ApplicationProfile;
+import io.tidemark.chaos.internal.engine.injection.FaultInjector;
+import io.tidemark.chaos.internal.engine.injection.Leaders;
+import io.tidemark.chaos.internal.engine.injection.StepFault;
+import io.tidemark.chaos.internal.engine.injection.Trial;
+import io.tidemark.chaos.internal.engine.instances.Instances;
+import io.tidemark.chaos.internal.engine.result.TrialResult;
+import io.tidemark.chaos.internal.engine.result.TrialResult.Outcome;
+import io.tidemark.chaos.internal.engine.traffic.Groups;
+import io.tidemark.chaos.internal.engine.traffic.Step;
+import io.tidemark.chaos.internal.engine.traffic.Timing;
+import io.tidemark.chaos.internal.engine.traffic.Traffic;
+import io.tidemark.chaos.internal.engine.traffic.Trigger;
+import io.tidemark.chaos.internal.engine.traffic.TriggeredRequest;
+import io.tidemark.chaos.internal.engine.waiting.OutputStatus;
+import io.tidemark.chaos.internal.numbered.trials.Injector;
+import io.tidemark.chaos.internal.numbered.trials.SupervisedCourse;
+import io.tidemark.chaos.internal.numbered.trials.Supervisor;
+import io.tidemark.internal.support.waiting.Deadline;
+import io.tidemark.state.PartitionState;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Injects the faults of the trials into real instances. */
+final class LiveInjector implements Injector {
+    private static final String EARLIER_REBALANCE = "a rebalance that had begun before it";
+    private static final String OTHER_REBALANCE = "a rebalance that another instance began";
+
+    private final LiveApplication application;
+    private final Instances instances;
+    private final Traffic traffic;
+    private final Description test;
+    private final SeededInput input;
+    private final Supervisor supervisor;
+    private final Consumer<String> note;
+    private final TrialInput workload;
+    private final FaultInjector faultInjector;
+    private final Set<String> replicated;
+
+    /** What has overlapped a repetition too, and so belongs to the application. */
+    private final Set<String> usualOverlaps = new HashSet<>();
+
+    private @Nullable Armed armed;
+    private List<String> keys = List.of();
+    private List<String> printedBeforeRestart = List.of();
+    private int starts;
+    private int restarts;
+    private int stuckProducers;
+    private int plannedStarts;
+    private volatile boolean wasStable;
+    private volatile int rebalances;
+
+    /** @param absence an instance that has left before the trial may have work that no other one can do */
+    private record Armed(Trial trial, Trigger trigger, Deadline absence) {}
+
+    LiveInjector(
+            Description test,
+            LiveApplication application,
+            Traffic traffic,
+            Instances instances,
+            SeededInput input,
+            TrialInput workload,
+            Supervisor supervisor,
+            Consumer<String> note) {
+        Cluster cluster = test.cluster();
+        this.application = application;
+        this.instances = instances;
+        this.traffic = traffic;
+        this.test = test;
+        this.input = input;
+        this.supervisor = supervisor;
+        this.note = note;
+        this.workload = workload;
+        this.faultInjector = new FaultInjector(cluster, instances, traffic, application.time(), workload);
+        this.replicated =
+                Leaders.movable(cluster).stream().map(PartitionState::topic).collect(Collectors.toSet());
+    }
+
+    private Armed armed() {
+        return Objects.requireNonNull(armed);
+    }
+
+    @Override
+    public List<ApplicationProfile> profiles() {
+        // Only the last application can have a sink that prevents kills.
+        return IntStream.range(0, instances.stages())
+                .filter(instances::canKill)
+                .mapToObj(stage -> new ApplicationProfile(
+                        traffic.cycle(stage),
+                        instances.instancesOf(stage),
+                        instances.hasHiddenWrites(stage),
+                        replicated))
+                .toList();
+    }
+
+    @Override
+    public List<?> running() {
+        return instances.running();
+    }
+
+    @Override
+    public void arm(Trial trial, boolean holdsBack) {
+        application.beginLog(trial.name());
+        starts = instances.starts();
+        restarts = instances.restarts();
+        keys = workload.begin(trial.name(), holdsBack);
+        trial.fault().prepare(profiles().get(trial.step().stage()), faultInjector);
+        if (!trial.isKill()) {
+            // A rebalance delivers records again, which would hide that the application has dropped them.
+            application.time().until(Timing.REBALANCE, () -> application.areGroupsStable(true));
+        }
+        stuckProducers = traffic.stuckProducers().count();
+        plannedStarts = instances.plannedStarts();
+        instances.noteConsumerThreads();
+        Trigger trigger = faultInjector.arm(trial, hit -> {
+            wasStable = traffic.groups().areStable(instance -> false, false);
+            rebalances = traffic.groups().rebalances().size();
+        });
+        armed = new Armed(
+                trial,
+                trigger,
+                Deadline.after(
+                        test.patience().dividedBy(4).plus(workload.slowness().multipliedBy(2))));
+    }
+
+    @Override
+    public void send(boolean isFirst) {
+        Step step = armed().trial().step();
+        if (!isFirst) {
+            application.sendBatch();
+        } else {
+            input.sendTogether(
+                    traffic.numbering().needsSingleRecord(traffic.cycle(step.stage()), step)
+                            ? keys.subList(0, 1)
+                            : keys);
+        }
+        armed().trigger().await(Timing.MOMENT);
+    }
+
+    @Override
+    public void sendMore() {
+        workload.sendMore();
+    }
+
+    @Override
+    public boolean allowsReplayOrder() {
+        return workload.allowsReplayOrder();
+    }
+
+    @Override
+    public boolean isDue() {
+        return armed().trigger().hit().isPresent()
+                || (!instances.areAllRunning() && armed().absence().hasPassed());
+    }
+
+    @Override
+    public TrialResult endFault(boolean isAtOutput) {
+        traffic.disarm();
+        Trial trial = armed().trial();
+        TrialResult result = armed().trigger()
+                .hit()
+                .map(hit -> instances.disturb(hit.instance(), () -> faultInjector.end(trial, hit, isAtOutput)))
+                .orElseGet(() -> trial.missed(isAtOutput));
+        if (!trial.isKill() && result.outcome() != Outcome.NOT_REACHED) {
+            note.accept(result.story());
+            if (!trial.fault().has(StepFault.Trait.COVERED_BY_LATER_INPUT)) {
+                workload.sendMore();
+            }
+        }
+        instances.startAll();
+        printedBeforeRestart = instances.starts() == starts ? application.printed() : List.of();
+        return result;
+    }
+
+    /** Calls the source meanwhile, as a health check does. Fails if not even a restart makes it accept records in time. */
+    @Override
+    public void awaitSource() {
+        input.source().ifPresent(calls -> {
+            new SupervisedCourse(supervisor, Duration.ZERO) {
+                @Override
+                protected OutputStatus look() {
+                    if (calls.isIdle() && calls.isFailing()) {
+                        time.pause(Timing.REACTION);
+                        input.sendTogether(input.keys(1, 1));
+                    }
+                    return new OutputStatus(calls.isIdle() && !calls.isFailing() ? 0 : 1, calls.accepted(), false);
+                }
+            }.await();
+            calls.requireAccepting(test.patience());
+        });
+    }
+
+    @Override
+    public Ended close() {
+        faultInjector.restoreLeaders();
+        // What an instance in this JVM prints after its kill says nothing about the application.
+        boolean isTrusted = instances.starts() == starts
+                || instances.isProcess(armed().trial().step().stage());
+        return new Ended(
+                armed().trigger().hit().map(TriggeredRequest::code).orElse(List.of()),
+                isTrusted ? application.printed() : printedBeforeRestart,
+                instances.restarts() > restarts);
+    }
+
+    @Override
+    public boolean hasStuckProducer() {
+        return traffic.stuckProducers().count() > stuckProducers;
+    }
+
+    @Override
+    public Optional<String> overlap(boolean isRepetition) {
+        Trial trial = armed().trial();
+        int victim = armed().trigger().hit().orElseThrow().instance();
+        Optional<String> found = traffic.groups().rebalances().stream()
+                .skip(rebalances)
+                .findFirst()
+                // Whether a restart may have hidden a loss is decided when it is made.
+                .filter(instance -> instance != Groups.RESTART && (!wasStable || instance != victim))
+                .filter(instance -> !trial.isKill()
+                        && !trial.fault().has(StepFault.Trait.REBALANCES)
+                        && instances.plannedStarts() == plannedStarts)
+                .map(instance -> wasStable ? OTHER_REBALANCE : EARLIER_REBALANCE);
+        found.filter(any -> isRepetition).ifPresent(usualOverlaps::add);
+        return found.filter(overlap -> !usualOverlaps.contains(overlap));
+    }
+}

@@ -1,0 +1,276 @@
+package io.tidemark.chaos.internal.numbered.readers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.tidemark.chaos.internal.engine.effects.Effect;
+import io.tidemark.chaos.internal.engine.effects.OldRows;
+import io.tidemark.chaos.internal.engine.effects.Place;
+import io.tidemark.chaos.internal.engine.http.AnsweredRequest;
+import io.tidemark.chaos.internal.engine.http.HttpRules;
+import io.tidemark.chaos.internal.engine.http.RequestEffects;
+import io.tidemark.chaos.internal.engine.http.RequestEffects.Result;
+import io.tidemark.chaos.internal.engine.http.TraceHeaders;
+import io.tidemark.chaos.internal.engine.run.Services;
+import io.tidemark.chaos.internal.engine.traffic.ServiceTraffic;
+import io.tidemark.chaos.internal.numbered.twins.Write;
+import io.tidemark.chaos.internal.proxy.service.HttpCall;
+import io.tidemark.internal.content.secrets.KnownSecrets;
+import io.tidemark.internal.habits.effects.Fields;
+import io.tidemark.internal.habits.effects.Names;
+import io.tidemark.internal.support.json.JsonValue;
+import java.net.HttpURLConnection;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Collects the HTTP requests that have changed something. One that the service must treat as a repeat is no further effect. */
+final class RequestPlaces {
+    /** An id belongs to one input, whose request comes a few times at most. */
+    private static final int USES_OF_A_TOKEN = 8;
+
+    private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    private final ServiceTraffic services;
+    private final Map<String, Requests> kinds = new HashMap<>();
+    private final Map<String, Place> places = new TreeMap<>();
+    private final Map<String, Newest> newest = new HashMap<>();
+
+    /** Keeps the inputs of the first request with each key. */
+    private final RequestEffects<Set<Long>> earlier = new RequestEffects<>(HttpRules.OF_NUMBERED_INPUT);
+
+    private int known;
+    private Optional<BulkItems> bulk = Optional.empty();
+
+    /** The answered requests of one kind. */
+    private static final class Requests {
+        final String name;
+        final String service;
+        final List<Effect> effects = new ArrayList<>();
+        final Set<Effect> undone = new HashSet<>();
+
+        final Set<Integer> statuses = new HashSet<>();
+
+        final Map<String, Integer> usesOfSegments = new HashMap<>();
+        boolean arePatches;
+        boolean hasSharedKey;
+        boolean areAllSentOn = true;
+        String gap = "";
+        boolean hasItems;
+        int count;
+
+        Requests(String name, String service) {
+            this.name = name;
+            this.service = service;
+        }
+
+        Place place() {
+            Set<Place.Trait> traits = EnumSet.noneOf(Place.Trait.class);
+            if (statuses.equals(Set.of(HttpURLConnection.HTTP_OK))) {
+                traits.add(Place.Trait.ANSWERED_WITH_200);
+            } else if (arePatches
+                    && Set.of(HttpURLConnection.HTTP_OK, HttpURLConnection.HTTP_NO_CONTENT)
+                            .containsAll(statuses)) {
+                traits.add(Place.Trait.PATCHED);
+            }
+            if (hasItems) {
+                traits.add(Place.Trait.ITEMS);
+            }
+            List<Effect> lasting = effects.stream()
+                    .filter(effect -> undone.isEmpty() || !undone.contains(effect))
+                    .toList();
+            return new Place(name, service, Place.Kind.REQUESTS, lasting, Set.of(), traits, OldRows.NONE);
+        }
+    }
+
+    /** The last PUT or DELETE to a resource that was no repeat. */
+    private record Newest(Requests kind, Effect effect, Set<Long> inputs) {}
+
+    RequestPlaces(ServiceTraffic services) {
+        this.services = services;
+    }
+
+    void splitBy(BulkItems items) {
+        bulk = Optional.of(items);
+    }
+
+    List<Place> read() {
+        Set<Requests> changed = new HashSet<>();
+        for (ServiceTraffic.Call call : services.callsFrom(known)) {
+            known++;
+            Requests kind = kinds.computeIfAbsent(
+                    call.service() + " " + call.name(), name -> new Requests(name, call.service()));
+            HttpCall http = call.http();
+            kind.areAllSentOn &= HttpRules.isSentOn(http.status());
+            Map<String, List<String>> fields = fieldsOf(http);
+            String body = new String(http.body(), UTF_8);
+            Set<Long> inputs =
+                    bulk.map(all -> all.inputsIn(http.target() + " " + body)).orElse(Set.of());
+            boolean replaces = HttpRules.replaces(http.method())
+                    && bulk.filter(all -> all.addsDocuments(body)).isEmpty();
+            boolean isEffect = isEffect(kind, http, fields, replaces, inputs);
+            if (isEffect) {
+
+                add(
+                        kind,
+                        http,
+                        fields,
+                        replaces ? List.of() : bulk.map(all -> all.of(body)).orElse(List.of()));
+                changed.add(kind);
+            }
+            if (replaces
+                    && http.status() / 100 == 2
+                    && (isEffect || http.idempotencyKey().isEmpty())) {
+                changed.addAll(onReplace(kind, http, fields, inputs, isEffect));
+            }
+        }
+        changed.forEach(kind -> places.put(kind.name, kind.place()));
+        return services.isFull() ? List.of() : List.copyOf(places.values());
+    }
+
+    /**
+     * Follows which PUT or DELETE is the last to its resource. If an input repeats an earlier one, its later one has no effect until
+     * that is repeated too. Returns the kind of requests whose effects may have changed.
+     */
+    private List<Requests> onReplace(
+            Requests kind, HttpCall http, Map<String, List<String>> fields, Set<Long> inputs, boolean isNew) {
+        String resource = kind.service + " " + http.target();
+        Newest before = isNew
+                ? newest.put(resource, new Newest(kind, kind.effects.get(kind.effects.size() - 1), inputs))
+                : newest.get(resource);
+        if (before == null) {
+            return List.of();
+        }
+        boolean isRepeated = before.kind().equals(kind)
+                && RequestEffects.differOnlyInTimes(before.effect().fields(), fields);
+        if (isRepeated) {
+            before.kind().undone.remove(before.effect());
+        } else if (!isNew && inputs.size() == 1 && inputs.equals(before.inputs())) {
+            before.kind().undone.add(before.effect());
+        }
+        return List.of(before.kind());
+    }
+
+    private static void add(Requests kind, HttpCall http, Map<String, List<String>> fields, List<JsonValue> items) {
+        kind.count++;
+        kind.statuses.add(http.status());
+        kind.arePatches = http.method().equals("PATCH");
+        if (http.isCut()) {
+            kind.gap = "the proxy has kept only the beginning of a body, at most 64 KB";
+        }
+        noteTokens(kind, http);
+        String where = "request " + kind.count + " of " + kind.name + ", answered with " + http.status();
+        if (items.isEmpty()) {
+            kind.effects.add(new Effect("", fields, where, idsOf(http)));
+        }
+        kind.hasItems |= items.size() > 1;
+        for (int index = 0; index < items.size(); index++) {
+            HttpCall alone = new HttpCall(
+                    http.method(),
+                    http.target(),
+                    http.idempotencyKey(),
+                    items.get(index).toString().getBytes(UTF_8),
+                    false,
+                    http.status());
+            kind.effects.add(new Effect("", fieldsOf(alone), "item " + (index + 1) + " of " + where));
+        }
+    }
+
+    private static Map<String, String> idsOf(HttpCall http) {
+        return http.headers().stream()
+                .map(header -> header.split(":", 2))
+                .filter(header -> !TraceHeaders.contains(header[0]))
+                .filter(header -> Names.isId(header[0])
+                        || Names.isIdempotencyKey(header[0])
+                        || UUID.matcher(header[1]).find())
+                .collect(Collectors.toMap(
+                        header -> header[0].toLowerCase(Locale.ROOT),
+                        header -> header[1].strip(),
+                        (one, again) -> one));
+    }
+
+    /** Returns a sentence for each reason why a request that the service has accepted has no effect. */
+    List<String> suspicions() {
+        List<String> all = new ArrayList<>();
+        for (Requests kind : new TreeMap<>(kinds).values()) {
+            if (kind.hasSharedKey) {
+                all.add("Different inputs have sent " + kind.name
+                        + " with the same Idempotency-Key, so the service carries out"
+                        + " only the first. Derive the key from the id of the input.");
+            }
+            if (!kind.undone.isEmpty()) {
+                all.add("A request " + kind.name
+                        + " has lost its effect, because an earlier request to the same address was"
+                        + " repeated after it. Repeat both requests, or neither.");
+            }
+        }
+        return all;
+    }
+
+    /** Whoever knows the path of a webhook may call it. It has a random segment that the requests for many inputs share. */
+    private static void noteTokens(Requests kind, HttpCall http) {
+        for (String segment :
+                Set.copyOf(List.of(http.target().split("\\?", 2)[0].split("/")))) {
+            if (kind.usesOfSegments.merge(segment, 1, Integer::sum) == USES_OF_A_TOKEN) {
+                KnownSecrets.noteIfRandom(segment);
+            }
+        }
+    }
+
+    private boolean isEffect(
+            Requests kind, HttpCall call, Map<String, List<String>> fields, boolean replaces, Set<Long> inputs) {
+        AnsweredRequest request = new AnsweredRequest(
+                kind.name,
+                kind.service + " " + call.target().split("\\?", 2)[0],
+                call.method(),
+                replaces,
+                call.idempotencyKey(),
+                call.status(),
+                fields);
+        Result result = earlier.add(request, inputs);
+        if (result == Result.REPEATS_A_KEY) {
+            Set<Long> ofFirst = earlier.firstWithKeyOf(request);
+            kind.hasSharedKey |= !inputs.isEmpty() && !ofFirst.isEmpty() && Collections.disjoint(inputs, ofFirst);
+        } else if (result == Result.UNKNOWN) {
+            kind.gap = "the service has answered a repeated request with " + call.status()
+                    + ", which does not say whether it has done the work again";
+        }
+        return result == Result.EFFECT;
+    }
+
+    /** Says where a kind of request goes, as far as the last reading knows. */
+    Write describe(Services.Sent sent) {
+        String name = sent.kind().service() + " " + sent.kind().statement();
+        Requests kind = kinds.get(name);
+        String unread = services.isFull()
+                ? "together the HTTP requests have more than 32 MB, which is more than the test keeps"
+                : kind == null ? "" : kind.gap;
+        return new Write(
+                sent.kind().statement(),
+                sent.kind().service(),
+                Set.of(name),
+                Set.of(),
+                unread,
+                Writes.factsOf(sent, kind != null && kind.areAllSentOn));
+    }
+
+    static Map<String, List<String>> fieldsOf(HttpCall call) {
+        String[] target = call.target().split("\\?", 2);
+        Map<String, List<String>> fields = new TreeMap<>(Fields.of("path", target[0].getBytes(UTF_8)));
+        fields.putAll(Fields.of("query", target.length > 1 ? target[1].getBytes(UTF_8) : null));
+        fields.putAll(Fields.of("body", call.body().length > 0 ? call.body() : null));
+        fields.putAll(Fields.of(
+                "idempotency-key",
+                call.idempotencyKey().isEmpty() ? null : call.idempotencyKey().getBytes(UTF_8)));
+        return fields;
+    }
+}

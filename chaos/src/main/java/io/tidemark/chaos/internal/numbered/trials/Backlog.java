@@ -1,0 +1,299 @@
+package io.tidemark.chaos.internal.numbered.trials;
+
+import io.tidemark.chaos.internal.engine.report.Progress;
+import io.tidemark.chaos.internal.engine.result.Violation;
+import io.tidemark.chaos.internal.engine.waiting.ApplicationWait;
+import io.tidemark.chaos.internal.engine.waiting.OutputStatus;
+import io.tidemark.chaos.internal.engine.waiting.Recovery;
+import io.tidemark.chaos.internal.engine.waiting.Timeouts;
+import io.tidemark.chaos.internal.numbered.described.Observation.Input;
+import io.tidemark.chaos.internal.numbered.described.Observation.InputFate;
+import io.tidemark.chaos.internal.numbered.recording.ApplicationUnderTest;
+import io.tidemark.chaos.internal.numbered.recording.ApplicationUnderTest.Commits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The output that is missing for the input so far, and the waits for it. A wait lasts for the patience of the test, unless it is certain
+ * that waiting cannot mend the output.
+ */
+public final class Backlog {
+    /** How often more records are sent in one wait, to see whether the application has gone on. */
+    private static final int MOST_PROBES = 3;
+
+    private static final int MOST_PROBED_KEYS = 50;
+
+    private final RunState run;
+    private final ApplicationUnderTest application;
+    private final Supervisor supervisor;
+    private final List<OutputCheck> checks;
+    private List<Input> inputs = List.of();
+    private int size;
+    private int deliveriesAtProbe;
+    private long changes;
+    private boolean hasProvenLack;
+    private boolean wasCutShort;
+    private Duration latency = Duration.ZERO;
+
+    /** @param checks one for each output; they may be added later, because they need the backlog */
+    public Backlog(RunState run, ApplicationUnderTest application, Supervisor supervisor, List<OutputCheck> checks) {
+        this.run = run;
+        this.application = application;
+        this.checks = checks;
+        this.supervisor = supervisor;
+    }
+
+    /** Waits for the output of the records that were just sent, and keeps the time. Returns false if it stays missing. */
+    public boolean measureLatency() {
+        long sentMs = application.time().nowMs();
+        boolean isComplete = awaitEmptyOr(() -> false);
+        latency = application.time().since(sentMs);
+        return isComplete;
+    }
+
+    public Duration latency() {
+        return latency;
+    }
+
+    /** Returns the input as it was at the last look. */
+    public List<Input> inputs() {
+        return inputs;
+    }
+
+    /** Returns true if output was missing at the last look. */
+    public boolean wasLacking() {
+        return size > 0;
+    }
+
+    /** Returns true if this holds for any output. */
+    public boolean any(Predicate<OutputCheck> property) {
+        return checks.stream().anyMatch(property);
+    }
+
+    boolean hasExcused() {
+        return inputs.stream().anyMatch(input -> input.fate() == InputFate.EXCUSED) || any(OutputCheck::hasSetAside);
+    }
+
+    /** Returns true if the output has become right while a finding was confirmed. */
+    public boolean hasCaughtUp() {
+        return !run.terms.isDescribed() && !run.isBroken() && size() == 0;
+    }
+
+    /** See {@link OutputCheck#confirm}. */
+    void confirm() {
+        checks.forEach(OutputCheck::confirm);
+    }
+
+    /** See {@link OutputCheck#writeOff}. Returns true if a wait since the last call has not had the whole patience. */
+    boolean writeOff() {
+        boolean wasShort = wasCutShort;
+        wasCutShort = false;
+        hasProvenLack |= (size() > 0 || supervisor.hasWaitedInVain) && !wasShort;
+        checks.forEach(OutputCheck::writeOff);
+        size();
+        compare();
+        return wasShort;
+    }
+
+    /** See {@link OutputCheck#stillLacking}. */
+    Set<Long> stillLacking() {
+        size();
+        return checks.stream().flatMap(check -> check.stillLacking().stream()).collect(Collectors.toSet());
+    }
+
+    /** Returns true if the application is past all input, as far as that can be seen. */
+    boolean isPastInput() {
+        Commits commits = application.commits();
+        return commits == Commits.ALL || (commits != Commits.SOME && application.isDelivered());
+    }
+
+    /** Returns true if the groups have committed past all input. */
+    public boolean isAllCommitted() {
+        return application.commits() == Commits.ALL;
+    }
+
+    /** Returns the number of missing outputs, or of keys without their final value. */
+    public int size() {
+        boolean hasChanged = false;
+        for (OutputCheck check : checks) {
+            hasChanged |= check.read();
+        }
+        List<Input> now = application.inputs();
+        if (hasChanged || !now.equals(inputs)) {
+            inputs = now;
+            changes++;
+            compare();
+        }
+        run.progress.outstanding(size);
+        return size;
+    }
+
+    /** Compares again, also if nothing has changed but what a check expects. */
+    void compare() {
+        size = checks.stream().mapToInt(check -> check.compare(inputs)).sum();
+    }
+
+    /** Returns what is wrong with the output that was last read, without evidence. */
+    List<Violation> violations() {
+        return checks.stream()
+                .flatMap(check -> check.violations().stream())
+                .filter(supervisor::isProven)
+                .toList();
+    }
+
+    /** Returns a wait until the output is complete and the application at rest. */
+    ApplicationWait untilFinished() {
+        application.completeRound();
+        return new MissingOutput(Timeouts.QUIET.plus(latency), application::isAtRest);
+    }
+
+    /** Returns a wait that goes on for a time after the output is complete. */
+    ApplicationWait untilEmptyFor(Duration time) {
+        return new MissingOutput(time, () -> false);
+    }
+
+    /** Waits until the output is complete and the application at rest; returns false if output stays missing. */
+    public boolean awaitEmpty() {
+        return untilFinished().await() != ApplicationWait.End.UNFINISHED;
+    }
+
+    /** Waits until the output is complete or a condition holds; returns false if neither happens. */
+    public boolean awaitEmptyOr(BooleanSupplier condition) {
+        return untilEmptyFor(Duration.ZERO).awaitOr(condition) != ApplicationWait.End.UNFINISHED
+                || condition.getAsBoolean();
+    }
+
+    /**
+     * Waits for the last output.
+     *
+     * @param isComplete false if output has stayed missing already
+     * @return false if output stays missing
+     */
+    boolean awaitEnd(boolean isComplete) {
+        boolean hasAll = isComplete && awaitEmpty();
+        if (hasAll && application.commits() == Commits.SOME) {
+            ApplicationWait.awaitWithin(application.time(), Timeouts.QUIET.plus(latency), this::isAllCommitted);
+        }
+        if (isComplete) {
+            supervisor.conclude(hasAll);
+        }
+        confirm();
+        return hasAll;
+    }
+
+    /** The output during one wait. */
+    private final class MissingOutput extends SupervisedCourse {
+        private final Duration timeToSettle;
+        private final BooleanSupplier isAtRest;
+        private long seenChanges = changes;
+        private int updates;
+        private int probes;
+        private boolean hasRestarted;
+        private int idleExaminations;
+
+        MissingOutput(Duration timeToSettle, BooleanSupplier isAtRest) {
+            super(supervisor, latency);
+            this.timeToSettle = timeToSettle;
+            this.isAtRest = isAtRest;
+        }
+
+        @Override
+        protected OutputStatus look() {
+            size();
+            boolean hasChanged = changes != seenChanges;
+            seenChanges = changes;
+            if (hasChanged && size > 0) {
+                idleExaminations = 0;
+                // An aggregate is wrong until the last record of its key, however steadily it is updated.
+                updates += any(OutputCheck::isAggregation) && updates < inputs.size() && !isAllCommitted() ? 1 : 0;
+            }
+            return new OutputStatus(size, size == 0 ? 0 : application.progress() + updates, hasChanged);
+        }
+
+        @Override
+        protected boolean isAtRest() {
+            return isAtRest.getAsBoolean();
+        }
+
+        @Override
+        protected boolean hasHadItsTime(Duration sinceComplete) {
+            return sinceComplete.compareTo(timeToSettle) >= 0;
+        }
+
+        @Override
+        protected boolean cannotComplete(Recovery soFar) {
+            if (any(check -> check.isWrongForGood(behind -> probe(behind, soFar))) || cutsShort()) {
+                return true;
+            }
+            if (soFar.suspectsLoss() && application.areGroupsStable(false) && isKeptNowhere()) {
+                run.progress.hint(
+                        Progress.Guess.LOSS,
+                        () -> "The output is probably lost: the offsets of its input are committed, and a"
+                                + " restart has not brought it. Only a place that the test cannot see, such as a file, may still hold it.");
+            }
+            return false;
+        }
+
+        /**
+         * Ends the wait of a run that has failed already, when the application is idle and no restart is left that could bring the output.
+         * {@link Resumption} gives that output the rest of the patience. A total or an overwritten value cannot be looked at again, so
+         * a wait for it is cut short only after one has lasted the whole patience.
+         */
+        private boolean cutsShort() {
+            boolean isIdle = run.hasResumed()
+                    && (hasRestarted || !application.isDisturbed())
+                    && isPastInput()
+                    && application.areGroupsStable(false);
+            idleExaminations = isIdle ? idleExaminations + 1 : 0;
+            boolean cuts = idleExaminations > 1
+                    && (hasProvenLack
+                            || (!any(check -> check.laterRecordsCover() || check.laterRecordsCoverAPart())
+                                    && violations().stream().anyMatch(one -> one.isLack() && one.isOfOneInput())));
+            wasCutShort |= cuts;
+            return cuts;
+        }
+
+        /**
+         * Returns true if Kafka will not deliver the missing records again, and the application writes nothing but its output. A test that
+         * has set its patience gets all of it.
+         */
+        @Override
+        boolean isKeptNowhere() {
+            return run.hasFaults()
+                    && run.terms.selection().mayKill()
+                    && run.terms.patience().equals(Timeouts.DEFAULT_PATIENCE)
+                    && isAllCommitted()
+                    && application.holdsOnlyMemoryAndFiles()
+                    && checks.stream().allMatch(OutputCheck::leavesNoTrace);
+        }
+
+        @Override
+        void onRestart() {
+            hasRestarted = true;
+            idleExaminations = 0;
+            probes = 0;
+        }
+
+        private void probe(List<Input> behind, Recovery recovery) {
+            // An application that is starting or rebalancing has not even read the last ones.
+            boolean isReading = application.deliveries() > deliveriesAtProbe;
+            if (!behind.isEmpty()
+                    && run.terms.selection().hasTrials()
+                    && isReading
+                    && !any(OutputCheck::laterRecordsCover)
+                    && probes++ < MOST_PROBES) {
+                deliveriesAtProbe = application.deliveries();
+                application.sendBehind(behind.stream()
+                        .map(Input::key)
+                        .distinct()
+                        .limit(MOST_PROBED_KEYS)
+                        .toList());
+                recovery.onInput();
+            }
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.tidemark.chaos.internal.numbered.trials;
+
+import io.tidemark.chaos.internal.engine.result.Damage;
+import io.tidemark.chaos.internal.engine.result.Question;
+import io.tidemark.chaos.internal.engine.result.Violation;
+import io.tidemark.chaos.internal.engine.waiting.EarlierStalls;
+import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
+import io.tidemark.chaos.internal.engine.waiting.Timeouts;
+import io.tidemark.chaos.internal.numbered.recording.ApplicationUnderTest;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+
+/** Keeps what the waits of a run have shown of the application, and asks about a restart that may have hidden a loss. */
+public final class Supervisor {
+    final ApplicationUnderTest application;
+    final EarlierStalls earlierStalls = new EarlierStalls();
+
+    /** The faults that were repeated because a restart had left a trial open. */
+    final Set<String> repeatedFaults = new HashSet<>();
+
+    Fault fault = Fault.NONE;
+
+    /** True as long as the application has committed all input after each trial. */
+    boolean commitsAll;
+
+    /** True if a wait has lasted for the whole patience. Later input may have overwritten what it lacked. */
+    boolean hasWaitedInVain;
+
+    private final RunState run;
+    private boolean hasRestartedInDoubt;
+    private boolean isUnproven;
+
+    /**
+     * What the application has to recover from.
+     *
+     * @param words for example {@code a broken connection to ledger-db}; a part of a question, and so equal in each release
+     * @param sendMore sends further input that covers no loss
+     */
+    record Fault(String words, boolean breaksConnections, Runnable sendMore) {
+        static final Fault NONE = new Fault("a silence between the trials", false, () -> {});
+    }
+
+    public Supervisor(RunState run, ApplicationUnderTest application) {
+        this.run = run;
+        this.application = application;
+    }
+
+    /** Sets the fault before the next waits. */
+    void follow(Fault next) {
+        fault = next;
+    }
+
+    Timeouts timeouts(Duration latency) {
+        return new Timeouts(run.terms.patience(), latency, run.terms.hasSource());
+    }
+
+    void note(RecoveryDecision decision) {
+        hasRestartedInDoubt |= decision == RecoveryDecision.RESTART_IN_DOUBT;
+        hasWaitedInVain |= decision == RecoveryDecision.GIVE_UP;
+        if (decision == RecoveryDecision.GIVE_UP_UNPROVEN) {
+            isUnproven = true;
+            run.giveUp(
+                    "the application was running, but has not asked for its input within "
+                            + run.terms.patience().toMillis()
+                            + " ms. If the machine is busy or the application is"
+                            + " slow to start, raise patience(duration). Otherwise its log or a thread dump shows where it hangs");
+        }
+    }
+
+    /**
+     * Ends the time after a fault. Returns true, and asks a question, if the output has come only after a restart that may
+     * have hidden a loss.
+     *
+     * @param isRight true if the output is complete and right now
+     */
+    boolean conclude(boolean isRight) {
+        boolean isOpen = hasRestartedInDoubt && isRight;
+        if (isOpen) {
+            run.coverage.ask(new Question(
+                    "a restart after " + fault.words(),
+                    "After " + fault.words()
+                            + ", the application was running but wrote no output until the test"
+                            + " restarted it. A restart also brings back records that the application has dropped. "
+                            + "If it only pauses for longer than "
+                            + run.terms.patience().toMillis() + " ms, raise patience(duration)",
+                    "Is it certain that the application never goes on in this state, and that something restarts it?"));
+        }
+        hasRestartedInDoubt = false;
+        fault = Fault.NONE;
+        return isOpen;
+    }
+
+    /** Returns true if a wait has ended while the application did not answer. */
+    boolean isUnproven() {
+        return isUnproven;
+    }
+
+    /** Returns false for output that is only late, if the application has not had its turn. */
+    public boolean isProven(Violation violation) {
+        return !isUnproven || (violation.damage() != Damage.UNPROCESSED && violation.damage() != Damage.WRONG_VALUE);
+    }
+}

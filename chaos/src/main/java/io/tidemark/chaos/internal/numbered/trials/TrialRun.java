@@ -1,0 +1,243 @@
+package io.tidemark.chaos.internal.numbered.trials;
+
+import io.tidemark.chaos.internal.engine.TrialLoop;
+import io.tidemark.chaos.internal.engine.injection.StepFault;
+import io.tidemark.chaos.internal.engine.injection.Symptoms;
+import io.tidemark.chaos.internal.engine.injection.Trial;
+import io.tidemark.chaos.internal.engine.injection.Workload;
+import io.tidemark.chaos.internal.engine.result.Cause;
+import io.tidemark.chaos.internal.engine.result.Damage;
+import io.tidemark.chaos.internal.engine.result.Question;
+import io.tidemark.chaos.internal.engine.result.TrialResult;
+import io.tidemark.chaos.internal.engine.result.TrialResult.Outcome;
+import io.tidemark.chaos.internal.engine.result.Violation;
+import io.tidemark.chaos.internal.engine.traffic.Timing;
+import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
+import io.tidemark.chaos.internal.engine.waiting.ApplicationWait;
+import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
+import io.tidemark.chaos.internal.numbered.recording.ApplicationUnderTest;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** One trial: sends a few records, injects the fault while they are processed, sends more, and checks the output. So a finding has one cause. */
+final class TrialRun implements TrialLoop.Run {
+    /** How often records are sent for a step that only some records cause. */
+    private static final int MOST_TRIES = 4;
+
+    final Trial trial;
+    final boolean holdsBack;
+
+    /** False if output stays missing. */
+    boolean isComplete;
+
+    boolean wasReached = true;
+    boolean mustBeRepeated;
+
+    private final RunState run;
+    private final Backlog backlog;
+    private final ApplicationUnderTest application;
+    private final Injector injector;
+    private final Supervisor supervisor;
+    private final Causes causes;
+    private final boolean isRepetition;
+    private final String firstTrial;
+    private final long startMs;
+    private final boolean isRare;
+    private @Nullable TrialResult ended;
+    private int tries;
+
+    /**
+     * One run of a trial.
+     *
+     * @param holdsBack true if it goes without further records
+     * @param firstTrial the earliest trial that a running instance has lived through
+     */
+    record Attempt(Trial trial, boolean holdsBack, boolean isRepetition, String firstTrial) {}
+
+    TrialRun(
+            RunState run,
+            ApplicationUnderTest application,
+            Supervisor supervisor,
+            Backlog backlog,
+            Injector injector,
+            Attempt attempt) {
+        this.run = run;
+        this.backlog = backlog;
+        this.application = application;
+        this.supervisor = supervisor;
+        this.causes = new Causes(run, application, backlog);
+        this.injector = injector;
+        this.trial = attempt.trial();
+        this.holdsBack = attempt.holdsBack();
+        this.isRepetition = attempt.isRepetition();
+        this.firstTrial = attempt.firstTrial();
+        this.startMs = application.time().nowMs();
+        this.isRare = cycle().isPeriodic(trial.step());
+    }
+
+    private WorkCycle cycle() {
+        return application.cycles().get(trial.step().stage());
+    }
+
+    @Override
+    public void begin() {
+        run.beginFaults();
+        if (!trial.isKill()) {
+            application.beginErrors();
+        }
+        supervisor.follow(faultOf(false));
+        injector.arm(trial, holdsBack);
+    }
+
+    private Supervisor.Fault faultOf(boolean hasBegun) {
+        boolean breaksConnections = trial.fault().has(StepFault.Trait.BREAKS_CONNECTIONS);
+        return new Supervisor.Fault(
+                breaksConnections ? "a broken connection to " + trial.step().target() : trial.name(),
+                hasBegun && breaksConnections,
+                hasBegun && !trial.fault().has(StepFault.Trait.COVERED_BY_LATER_INPUT) ? injector::sendMore : () -> {});
+    }
+
+    @Override
+    public void send() {
+        if (tries == 2 && backlog.hasExcused()) {
+            // Since an earlier fault, it may set every record aside. No output is missing, so this hides no loss.
+            application.restart(RecoveryDecision.RESTART);
+        }
+        injector.send(tries++ == 0);
+    }
+
+    @Override
+    public ApplicationWait nextWait() {
+        return ended != null
+                ? backlog.untilFinished()
+                : backlog.untilEmptyFor((isRare ? Timing.COMMIT_INTERVAL : Timing.MOMENT)
+                        .plus(Collections.min(List.of(backlog.latency(), Workload.LONGEST_LATENCY))));
+    }
+
+    @Override
+    public boolean isFaultDue() {
+        return ended == null && injector.isDue();
+    }
+
+    @Override
+    public boolean hasMoreInput() {
+        return ended == null && tries < (isRare ? 1 : MOST_TRIES);
+    }
+
+    @Override
+    public void endFault() {
+        disarm();
+        injector.awaitSource();
+    }
+
+    private void disarm() {
+        TrialResult result = injector.endFault(backlog.any(check -> check.writesOutput(trial.step())));
+        ended = result;
+        wasReached = result.outcome() != Outcome.NOT_REACHED;
+        supervisor.follow(faultOf(wasReached));
+    }
+
+    @Override
+    public void close(ApplicationWait.End end) {
+        isComplete = end != ApplicationWait.End.UNFINISHED;
+        if (ended == null) {
+            // The fault may have begun since the last look.
+            disarm();
+            if (isComplete || wasReached) {
+                injector.awaitSource();
+                isComplete = backlog.awaitEmpty();
+            }
+        }
+        isComplete = isComplete && awaitRepeats();
+        Injector.Ended seen = injector.close();
+        TrialResult result = Objects.requireNonNull(ended);
+        conclude(
+                new TrialResult(
+                        result.label(),
+                        result.outcome(),
+                        result.story()
+                                + (seen.wasRestarted()
+                                        ? "; then restarted, because it had ended or its output had stopped"
+                                        : ""),
+                        application.time().since(startMs)),
+                seen);
+    }
+
+    /** Waits for the records that come again, which would otherwise count for the next trial. Returns false if output goes missing. */
+    private boolean awaitRepeats() {
+        if (supervisor.commitsAll && !backlog.isAllCommitted()) {
+            supervisor.commitsAll = ApplicationWait.awaitWithin(
+                    application.time(),
+                    Timing.REBALANCE.plus(backlog.latency().multipliedBy(2)),
+                    backlog::isAllCommitted);
+            if (!backlog.awaitEmpty()) {
+                return false;
+            }
+        }
+        if (!injector.allowsReplayOrder() || backlog.violations().isEmpty()) {
+            return true;
+        }
+        // When these have come out, the replay is over.
+        injector.sendMore();
+        return backlog.awaitEmpty();
+    }
+
+    private void conclude(TrialResult result, Injector.Ended seen) {
+        if (!result.wasInjected()) {
+            supervisor.conclude(causes.blame(causes::withoutTrial).isEmpty() && isComplete);
+            record(result, result.outcome(), "");
+            isComplete = isComplete || backlog.hasCaughtUp();
+            return;
+        }
+        boolean isHarmed = !causes.blame(one -> causeOf(one, result, seen)).isEmpty();
+        boolean isRight = !isHarmed && isComplete;
+        String fault = faultOf(true).words();
+        // A stuck producer has its own question, whether the application or the test has replaced it.
+        if (supervisor.conclude(isRight && !injector.hasStuckProducer())) {
+            // The next attempt may show the loss that this restart may have hidden.
+            mustBeRepeated = supervisor.repeatedFaults.add(fault);
+            record(result, Outcome.RESTARTED, mustBeRepeated ? "a restart of a silent instance" : "");
+        } else if (!isHarmed && supervisor.isUnproven()) {
+            record(result, Outcome.UNDECIDED, "");
+            isComplete = false;
+        } else if (isRight && injector.hasStuckProducer()) {
+            concludeStuckProducer(result);
+        } else {
+            String overlap = isRight ? injector.overlap(isRepetition).orElse("") : "";
+            mustBeRepeated = !overlap.isEmpty();
+            record(result, mustBeRepeated ? Outcome.OVERLAPPED : isHarmed ? Outcome.HARMED : result.outcome(), overlap);
+            isComplete = isComplete || backlog.hasCaughtUp();
+        }
+    }
+
+    private Cause causeOf(Violation one, TrialResult result, Injector.Ended seen) {
+        Symptoms symptoms = Symptoms.of(one, cycle());
+        String cure = one.damage() == Damage.ABORTED_VISIBLE
+                ? causes.cureOfAbortedInput()
+                : trial.fault().cure(symptoms);
+        return Cause.of(result, seen.code(), cure, run.terms.seed(), firstTrial)
+                .with(seen.printed(), trial.fault().mistake(symptoms));
+    }
+
+    /** Repeats the trial once, and then asks. The application can only get on with new clients, which read the uncommitted records again. */
+    private void concludeStuckProducer(TrialResult result) {
+        mustBeRepeated = !isRepetition;
+        if (mustBeRepeated) {
+            record(result, Outcome.OVERLAPPED, "a producer that kept repeating TXN_OFFSET_COMMIT");
+            return;
+        }
+        run.coverage.ask(new Question(
+                "a stuck producer after " + trial.name(),
+                "After " + trial.name()
+                        + ", a producer kept repeating TXN_OFFSET_COMMIT, as a race in kafka-clients 4.4.0 makes it do. The output came from new clients, which also get back records that the application has dropped. To avoid the race, check the results of the sends before sendOffsetsToTransaction()",
+                "Does the application seek back to the committed offsets after each abort?"));
+        record(result, Outcome.RESTARTED, "");
+    }
+
+    private void record(TrialResult result, Outcome outcome, String whyRepeated) {
+        run.coverage.add(result.with(
+                outcome, result.story() + (whyRepeated.isEmpty() ? "" : "; repeated because of " + whyRepeated)));
+    }
+}

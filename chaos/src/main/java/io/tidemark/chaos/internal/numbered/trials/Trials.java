@@ -1,0 +1,194 @@
+package io.tidemark.chaos.internal.numbered.trials;
+
+import io.tidemark.chaos.internal.engine.TrialLoop;
+import io.tidemark.chaos.internal.engine.injection.Trial;
+import io.tidemark.chaos.internal.engine.plan.TrialPlan;
+import io.tidemark.chaos.internal.engine.report.FailedTrials;
+import io.tidemark.chaos.internal.engine.report.ShortSteps;
+import io.tidemark.chaos.internal.engine.result.TrialResult;
+import io.tidemark.chaos.internal.engine.result.TrialResult.Outcome;
+import io.tidemark.chaos.internal.engine.traffic.Timing;
+import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
+import io.tidemark.chaos.internal.numbered.recording.ApplicationUnderTest;
+import io.tidemark.requests.ClientFault;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses the trials of numbered input: first those that have failed last time, then those of the plan, and their repetitions. */
+public final class Trials implements TrialLoop.RunSequence {
+    /** How often a run injects the fault that a test names. Its harm may depend on what other threads do at that moment. */
+    private static final int MOST_ATTEMPTS = 3;
+
+    private static final Set<ClientFault> AT_ONE_REQUEST = Set.of(
+            ClientFault.KILL,
+            ClientFault.SERVICE_ERROR,
+            ClientFault.BROKEN_CONNECTION,
+            ClientFault.LOSE_SERVICE_ANSWER,
+            ClientFault.FAILED_SEND);
+
+    public final TrialPlan plan;
+    private final RunState run;
+    private final ApplicationUnderTest application;
+    private final Supervisor supervisor;
+    private final Backlog backlog;
+    private final Injector injector;
+    private final Resumption resumption;
+
+    /** The first trial that each running instance has lived through. Its memory may have something of all since then. */
+    private final Map<Object, Integer> firstTrials = new HashMap<>();
+
+    private final List<String> names = new ArrayList<>();
+    private @Nullable TrialRun last;
+    private boolean isComplete;
+    private boolean isAheadOfTurn;
+    private int attemptsLeft;
+
+    public Trials(
+            RunState run,
+            ApplicationUnderTest application,
+            Supervisor supervisor,
+            Backlog backlog,
+            Injector injector,
+            Resumption resumption) {
+        this.run = run;
+        this.application = application;
+        this.supervisor = supervisor;
+        this.backlog = backlog;
+        this.injector = injector;
+        this.resumption = resumption;
+        this.plan = new TrialPlan(injector::profiles, run.terms.selection());
+    }
+
+    /** Runs the trials, when the undisturbed input has come out. Returns false if they have ended because output stays missing. */
+    public boolean run() {
+        isComplete = true;
+        supervisor.commitsAll =
+                application.cycles().get(0).has(WorkCycle.Trait.COMMITS_PROMPTLY) && backlog.isAllCommitted();
+        runFailedFirst();
+        TrialLoop.run(this);
+        return isComplete;
+    }
+
+    @Override
+    public Optional<TrialLoop.Run> next() {
+        Optional<TrialLoop.Run> again = repetition();
+        if (again.isPresent()) {
+            return again;
+        }
+        if (last != null && !isNamed(last.trial)) {
+            isComplete = resumption.goOn(isComplete);
+        }
+        Optional<Trial> next = isComplete ? planned() : Optional.empty();
+        next.ifPresent(trial -> attemptsLeft =
+                isNamed(trial) && trial.fault().kind() != ClientFault.SERVICE_OUTAGE ? MOST_ATTEMPTS - 1 : 0);
+        return next.map(trial -> open(trial, false, false));
+    }
+
+    private boolean isNamed(Trial trial) {
+        return trial.name().equals(run.terms.selection().lastTrial());
+    }
+
+    private Optional<Trial> planned() {
+        Optional<Trial> next = plan.next(run.isBroken());
+        if (next.isPresent() || run.isBroken() || !run.terms.hasGroup() || !plan.mayLackPeriodicCommit()) {
+            return next;
+        }
+        run.progress.doing("waiting for a periodic commit");
+        application.time().until(Timing.COMMIT_INTERVAL, () -> !plan.mayLackPeriodicCommit());
+        return plan.next(false);
+    }
+
+    /** Takes the result of the last run, and returns another run of its trial if that needs one. */
+    private Optional<TrialLoop.Run> repetition() {
+        TrialRun ended = last;
+        if (ended == null) {
+            return Optional.empty();
+        }
+        isComplete = ended.isComplete;
+        if (!ended.wasReached && !isAheadOfTurn) {
+            plan.missed(ended.trial);
+        }
+        if (ended.mustBeRepeated) {
+            return Optional.of(open(ended.trial, ended.holdsBack, true));
+        }
+        if (!isComplete || run.isBroken()) {
+            return Optional.empty();
+        }
+        // Repeats the fault without later records, because these reveal a loss in one place and overwrite one in
+        // another.
+        boolean holdsBack = !ended.holdsBack
+                && backlog.any(OutputCheck::laterRecordsCoverAPart)
+                && AT_ONE_REQUEST.contains(ended.trial.fault().kind());
+        return holdsBack || (attemptsLeft-- > 0 && !run.coverage.hasDoubts())
+                ? Optional.of(open(ended.trial, holdsBack, false))
+                : Optional.empty();
+    }
+
+    private TrialLoop.Run open(Trial trial, boolean holdsBack, boolean isRepetition) {
+        run.progress.doing(
+                (isAheadOfTurn ? "a trial that failed last time" : plan.progress()) + ", " + shortName(trial));
+        names.add(trial.name());
+        List<?> running = injector.running();
+        firstTrials.keySet().retainAll(running);
+        // Makes this the first trial of an instance that started during the last one, of which it has only got what was
+        // left.
+        running.forEach(started -> firstTrials.putIfAbsent(started, names.size() - 1));
+        int first = firstTrials.values().stream().min(Comparator.naturalOrder()).orElse(names.size() - 1);
+        last = new TrialRun(
+                run,
+                application,
+                supervisor,
+                backlog,
+                injector,
+                new TrialRun.Attempt(trial, holdsBack, isRepetition, names.get(first)));
+        return last;
+    }
+
+    private String shortName(Trial trial) {
+        return ShortSteps.of(application.cycles()).in(trial.name());
+    }
+
+    /** Runs the trials that have failed last time, and prints the result for each cause at once. */
+    private void runFailedFirst() {
+        FailedTrials failed = run.output.failedLastTime();
+        List<Trial> ahead = plan.ahead(failed.all(), run.output::hide);
+        List<Outcome> outcomes = new ArrayList<>();
+        isAheadOfTurn = true;
+        for (int i = 0; i < ahead.size() && isComplete && !run.isBroken(); i++) {
+            Trial trial = ahead.get(i);
+            TrialLoop.run(() -> last == null ? Optional.of(open(trial, false, false)) : repetition());
+            last = null;
+            List<TrialResult> results = run.coverage.trials();
+            Outcome outcome = results.get(results.size() - 1).outcome();
+            boolean isLeading = failed.leading().contains(run.output.hide(trial.name()));
+            if (isLeading || (outcome == Outcome.HARMED && !outcomes.contains(outcome))) {
+                run.tell("[" + shortName(trial) + "] failed last time, and "
+                        + switch (outcome) {
+                            case HARMED -> "fails again";
+                            case SURVIVED -> "has no finding now";
+                            default -> "is undecided now";
+                        });
+            }
+            outcomes.add(outcome);
+            // Takes the trial out of the plan, unless it is the first of a cause and has passed: a cause may need
+            // earlier trials.
+            if (outcome == Outcome.HARMED || (outcome == Outcome.SURVIVED && !isLeading)) {
+                plan.settle(trial);
+            }
+            isComplete = resumption.goOn(isComplete);
+            firstTrials.clear();
+        }
+        isAheadOfTurn = false;
+        if (outcomes.size() > failed.leading().size()) {
+            run.tell("of " + outcomes.size() + " trials that failed last time, "
+                    + Collections.frequency(outcomes, Outcome.HARMED) + " failed again");
+        }
+    }
+}

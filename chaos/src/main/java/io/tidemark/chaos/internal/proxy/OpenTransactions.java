@@ -1,0 +1,80 @@
+package io.tidemark.chaos.internal.proxy;
+
+import io.tidemark.broker.protocol.message.InitProducerIdRequest;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
+import java.util.function.IntPredicate;
+
+/**
+ * Decides what becomes of the transactions of a killed instance. An instance may be down for as long as Kafka's default
+ * transaction timeout, so a transaction with at most that timeout is aborted at once. One with a longer timeout stays open
+ * until a successor commits or fences it, as a two-phase commit does, or has abandoned it. Used on the loop of {@link Gateways}.
+ */
+public final class OpenTransactions {
+    private static final int LONGEST_DOWNTIME_MS = 60_000;
+
+    /** The time in which a successor whose producers have started resumes a transaction. */
+    public static final Duration RESUMPTION = Duration.ofSeconds(5);
+
+    private final Gateways gateways;
+    private final Map<String, Integer> timeoutsMs = new HashMap<>();
+    private final Map<String, Owner> owners = new HashMap<>();
+
+    private record Owner(Gateway gateway, Gateway.ProducerIdentity producer) {}
+
+    OpenTransactions(Gateways gateways) {
+        this.gateways = gateways;
+    }
+
+    /** Returns true if no fault lasts long enough to let a transaction of this id time out. */
+    public boolean isLong(String transactionalId) {
+        return timeoutsMs.getOrDefault(transactionalId, 0) > LONGEST_DOWNTIME_MS;
+    }
+
+    void onStart(Gateway gateway, InitProducerIdRequest request) {
+        String id = request.transactionalId();
+        if (id != null) {
+            timeoutsMs.put(id, request.transactionTimeoutMs());
+            gateways.schedule(RESUMPTION, () -> {
+                if (!gateway.isCut()) {
+                    abort(
+                            (any, owner) -> owner.isCut() && owner.instance() == gateway.instance(),
+                            gateways.newCleanup());
+                }
+            });
+        }
+    }
+
+    /** Records that a producer has got an epoch, which fences earlier ones. */
+    void onEpoch(Gateway gateway, String transactionalId, long producerId, short producerEpoch) {
+        owners.put(transactionalId, new Owner(gateway, new Gateway.ProducerIdentity(producerId, producerEpoch)));
+    }
+
+    /** Records that a transaction has ended without a new epoch. An instance that has resumed it owns its producer now. */
+    void onEnd(Gateway gateway, String transactionalId) {
+        owners.computeIfPresent(transactionalId, (id, before) -> new Owner(gateway, before.producer()));
+    }
+
+    void timeOut(Gateway killed, SessionCleanup cleanup) {
+        abort((id, owner) -> owner == killed && !isLong(id), cleanup);
+    }
+
+    /** Aborts what these instances have left open when they were killed, because nobody will resume it. */
+    public CompletableFuture<Void> abandon(IntPredicate instances) {
+        SessionCleanup cleanup = gateways.newCleanup();
+        abort((id, owner) -> owner.isCut() && instances.test(owner.instance()), cleanup);
+        return cleanup.answered();
+    }
+
+    private void abort(BiPredicate<String, Gateway> which, SessionCleanup cleanup) {
+        Map.copyOf(owners).forEach((id, owner) -> {
+            if (which.test(id, owner.gateway())) {
+                owners.remove(id);
+                cleanup.abort(id, owner.producer());
+            }
+        });
+    }
+}

@@ -1,0 +1,95 @@
+package io.tidemark.chaos.internal.proxy;
+
+import java.util.NavigableSet;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/**
+ * The threads that some code creates, and those that these create. Thread-safe.
+ *
+ * <p>A thread group would need a new thread for the code, and a context class loader would change where frameworks define
+ * their proxies. An inheritable thread-local changes nothing. It is called while a child is constructed, but is not told
+ * which, so the child is recognized by its id: the JVM numbers threads in the order of their construction. A member
+ * is missed if another thread is constructed in the same few microseconds.
+ */
+final class ThreadFamily {
+    /** How many threads others may construct at the very moment in which a member is constructed. */
+    private static final int MARGIN = 8;
+
+    /** From Java 19 on, a thread has its id before it inherits values. */
+    private static final boolean ID_COMES_FIRST = Runtime.version().feature() >= 19;
+
+    private final NavigableSet<Long> ids = new ConcurrentSkipListSet<>();
+
+    @SuppressWarnings("ThreadLocalUsage") // each family has its own members
+    private final ThreadLocal<Boolean> membership = new InheritableThreadLocal<>() {
+        @Override
+        protected Boolean childValue(Boolean ofParent) {
+            long first = useUpId();
+            // Keeps the members of other families out of the margin.
+            for (int i = 0; i < MARGIN; i++) {
+                useUpId();
+            }
+            if (ID_COMES_FIRST) {
+                ids.add(first - 1);
+            } else {
+                addNextId();
+            }
+            return ofParent;
+        }
+    };
+
+    ThreadFamily() {
+        // The first run of this code links classes, which gives other threads milliseconds to take the id of a member.
+        call(() -> new Thread("never started"));
+        ids.clear();
+    }
+
+    /** Returns true if this JVM numbers its threads as expected. One attempt may fail because of another thread. */
+    static boolean works() {
+        ThreadFamily family = new ThreadFamily();
+        return IntStream.range(0, MARGIN)
+                .anyMatch(attempt -> family.contains(
+                        family.call(() -> new Thread("never started")).getId()));
+    }
+
+    /** Stores the id before it confirms it, so that no work lies between the confirmation and the child. */
+    private void addNextId() {
+        while (true) {
+            long expected = useUpId() + 2;
+            boolean isNew = ids.add(expected);
+            if (useUpId() + 1 == expected) {
+                return;
+            }
+            if (isNew) {
+                ids.remove(expected);
+            }
+        }
+    }
+
+    /** Runs code in the calling thread. The threads that it creates are members. */
+    <T> T call(Supplier<T> code) {
+        membership.set(true);
+        try {
+            return code.get();
+        } finally {
+            membership.remove();
+        }
+    }
+
+    /** Returns true if a thread has the id that was expected for a member. */
+    boolean contains(long threadId) {
+        return ids.contains(threadId);
+    }
+
+    /** Returns true also for a member whose expected id went to a thread that was constructed at the same moment. */
+    boolean mayContain(Thread thread) {
+        Long expected = ID_COMES_FIRST ? ids.ceiling(thread.getId()) : ids.floor(thread.getId());
+        return expected != null && Math.abs(expected - thread.getId()) <= MARGIN;
+    }
+
+    private static long useUpId() {
+        return new Thread(null, null, "never started", 0, false).getId();
+    }
+}

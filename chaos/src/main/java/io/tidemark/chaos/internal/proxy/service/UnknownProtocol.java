@@ -1,0 +1,28 @@
+package io.tidemark.chaos.internal.proxy.service;
+
+import java.io.IOException;
+
+/** Any other protocol. A request is all that the client sends between two answers. */
+final class UnknownProtocol implements Protocol {
+    private final Conversation conversation;
+
+    UnknownProtocol(Conversation conversation) {
+        this.conversation = conversation;
+    }
+
+    @Override
+    public void forwardRequest() throws IOException {
+        announceIfAnswered(conversation);
+        conversation.requests.passArrived();
+    }
+
+    static void announceIfAnswered(Conversation conversation) throws IOException {
+        if (!conversation.expectsAnswer()) {
+            Call call = conversation.announce(ServiceRequest.UNKNOWN);
+            conversation.expect(() -> {
+                call.onAnswer();
+                conversation.answers.passArrived();
+            });
+        }
+    }
+}

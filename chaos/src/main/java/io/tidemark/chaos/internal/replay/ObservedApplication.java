@@ -1,0 +1,165 @@
+package io.tidemark.chaos.internal.replay;
+
+import io.tidemark.chaos.internal.engine.instances.ScheduledTasks;
+import io.tidemark.chaos.internal.engine.instances.StartedInstance;
+import io.tidemark.chaos.internal.engine.traffic.GroupActivity;
+import io.tidemark.chaos.internal.engine.traffic.Step;
+import io.tidemark.chaos.internal.replay.loop.ApplicationView;
+import io.tidemark.chaos.internal.time.SystemTime;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.Stream;
+
+/** Gives the loop what the requests and the scheduled tasks of the instances of one replay show. */
+final class ObservedApplication implements ApplicationView {
+    /** A client that lives has opened a new connection by then. */
+    private static final Duration DISCONNECTED = Duration.ofSeconds(3);
+
+    private final RunningCopy run;
+    private final Burst burst;
+    private final ScheduledTasks tasks;
+    private final BooleanSupplier lagsOnlyAtFurtherRecord;
+    private final BooleanSupplier hasKnownSteps;
+    private List<Step> beforeTimers = List.of();
+    private volatile boolean hasFaultMetTimer;
+
+    ObservedApplication(
+            RunningCopy run,
+            Burst burst,
+            ScheduledTasks tasks,
+            BooleanSupplier lagsOnlyAtFurtherRecord,
+            BooleanSupplier hasKnownSteps) {
+        this.run = run;
+        this.burst = burst;
+        this.tasks = tasks;
+        this.lagsOnlyAtFurtherRecord = lagsOnlyAtFurtherRecord;
+        this.hasKnownSteps = hasKnownSteps;
+    }
+
+    private Stream<GroupActivity> consumers() {
+        return run.instances.running().stream()
+                .map(StartedInstance::instance)
+                .filter(instance ->
+                        !run.instances.isAway(instance) && !run.traffic.isDisconnected(instance, DISCONNECTED))
+                .map(instance -> run.traffic.of(instance).group())
+                .filter(group -> !group.hasLeft());
+    }
+
+    @Override
+    public boolean hasConsumer() {
+        return consumers().findAny().isPresent();
+    }
+
+    @Override
+    public boolean hasFetchedWithin(long timeMs) {
+        return consumers().anyMatch(group -> group.hasFetchedWithin(Duration.ofMillis(timeMs)));
+    }
+
+    @Override
+    public boolean hasQueriedBesideTimersWithin(long timeMs) {
+        return !SystemTime.hasPassed(Duration.ofMillis(timeMs), run.besideTimersNanos);
+    }
+
+    @Override
+    public boolean polls(String table, long withinMs) {
+        return run.services.polls(table, Duration.ofMillis(withinMs));
+    }
+
+    @Override
+    public long deliveries() {
+        return run.traffic.fetches();
+    }
+
+    @Override
+    public long writes() {
+        return run.services.writes();
+    }
+
+    @Override
+    public Map<String, Long> writesTo(String table) {
+        return run.services.writesTo(table);
+    }
+
+    @Override
+    public boolean hasHiddenState() {
+        return run.traffic.topics().written().keySet().stream()
+                .anyMatch(topic -> run.traffic.topics().isInternal(topic) && topic.endsWith("-changelog"));
+    }
+
+    @Override
+    public boolean lagsOnlyAtFurtherRecord() {
+        return lagsOnlyAtFurtherRecord.getAsBoolean();
+    }
+
+    @Override
+    public boolean hasKnownSteps() {
+        return hasKnownSteps.getAsBoolean();
+    }
+
+    /** Is called in a thread of the proxy, at the request with which the fault begins. */
+    void onHit() {
+        hasFaultMetTimer = tasks.isRunningEarly();
+    }
+
+    boolean hasFaultMetTimer() {
+        return hasFaultMetTimer;
+    }
+
+    void onFault() {
+        tasks.resetRuns();
+    }
+
+    /** Gives the timers the runs that they would have in an outage of this length. Returns true when they have had them. */
+    boolean runTimersFor(Duration outage) {
+        LongUnaryOperator runs = periodMs -> outage.toMillis() / periodMs;
+        tasks.startNext(runs, Duration.ZERO);
+        return tasks.haveRun(runs) && !tasks.hasSlowTask(outage.toMillis());
+    }
+
+    /** Returns the steps that the first replay of a single record has shown only when that was committed, and the timers were run. */
+    List<Step> stepsOfTimers() {
+        boolean isClear = burst.input().size() == 1
+                && beforeTimers.stream().anyMatch(Step::isCommit)
+                && run.traffic.fetches() == 1
+                && tasks.hasTaskBeyond(0);
+        return run.traffic.cycle(0).steps().stream()
+                .filter(step -> isClear && !beforeTimers.contains(step))
+                .toList();
+    }
+
+    @Override
+    public boolean hasTimerBeyond(long periodMs) {
+        return tasks.hasTaskBeyond(periodMs);
+    }
+
+    @Override
+    public void countTimerRuns(long longestPeriodMs) {
+        tasks.limitTo(longestPeriodMs);
+        tasks.resetRuns();
+    }
+
+    @Override
+    public TimerState runTimer(int runs, long pauseMs) {
+        if (beforeTimers.isEmpty()) {
+            beforeTimers = run.traffic.cycle(0).steps();
+        }
+        if (tasks.startNext(periodMs -> runs, Duration.ofMillis(pauseMs))) {
+            return TimerState.STARTED;
+        }
+        return tasks.haveRun(periodMs -> runs) ? TimerState.ALL_HAVE_RUN : TimerState.PENDING;
+    }
+
+    @Override
+    public long testDurationMs() {
+        return TimeUnit.NANOSECONDS.toMillis(burst.end().nanos() - burst.first().nanos());
+    }
+
+    @Override
+    public int inputRecords() {
+        return burst.input().size();
+    }
+}

@@ -1,0 +1,378 @@
+package io.tidemark.chaos.internal.replay;
+
+import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
+import io.tidemark.ClusterRecording;
+import io.tidemark.TestMistakes;
+import io.tidemark.broker.disk.TemporaryFolder;
+import io.tidemark.chaos.internal.engine.TrialLoop;
+import io.tidemark.chaos.internal.engine.instances.ScheduledTasks;
+import io.tidemark.chaos.internal.engine.instances.SupervisedWaits;
+import io.tidemark.chaos.internal.engine.instances.WatchedInstance;
+import io.tidemark.chaos.internal.engine.report.RunOutput;
+import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
+import io.tidemark.chaos.internal.engine.run.RunScope;
+import io.tidemark.chaos.internal.engine.traffic.Timing;
+import io.tidemark.chaos.internal.replay.OriginalRecords.Sent;
+import io.tidemark.chaos.internal.replay.OriginalRun.Moment;
+import io.tidemark.chaos.internal.replay.comparison.Expectation;
+import io.tidemark.chaos.internal.replay.comparison.Guarantees;
+import io.tidemark.chaos.internal.replay.comparison.Outcome;
+import io.tidemark.chaos.internal.replay.comparison.ReplayHistory;
+import io.tidemark.chaos.internal.replay.comparison.Target;
+import io.tidemark.chaos.internal.replay.comparison.UnseenCauses;
+import io.tidemark.chaos.internal.replay.loop.CannotReplay;
+import io.tidemark.chaos.internal.replay.loop.ReplaySequence;
+import io.tidemark.chaos.internal.replay.report.BurstReport;
+import io.tidemark.chaos.internal.replay.report.BurstResult;
+import io.tidemark.chaos.internal.replay.report.TestReport;
+import io.tidemark.chaos.internal.stores.LastRestore;
+import io.tidemark.chaos.internal.stores.SavedStores;
+import io.tidemark.chaos.internal.stores.StoreGuard;
+import io.tidemark.chaos.internal.stores.StoreGuards;
+import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.modules.TestReplayer;
+import io.tidemark.internal.modules.TestReplayer.Demands;
+import io.tidemark.internal.support.failures.Mistake;
+import io.tidemark.state.GroupState;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
+
+/** Pauses the application of a test that has passed, runs the loop for each burst of its input, and leaves all as it was. */
+final class TestReplay {
+    /** The wait for work that the test has not waited for. An offset that a timer commits may take longer. */
+    private static final Duration LATE_WORK = Duration.ofSeconds(2);
+
+    /** Each repetition knows more tables than the one before, so only generated names of tables lead this far. */
+    private static final int MOST_REPETITIONS = 50;
+
+    private final TestReplayer.Test test;
+    private final Cluster cluster;
+    private final OriginalRun own;
+    private final List<ReplayedApplication> applications;
+    private final Map<Object, String> firstTests;
+    private final RunOutput output;
+    private final TestTerms terms;
+    private final SuiteLimits limits;
+    private final Set<String> ignored;
+    private final StoreChanges storeChanges;
+    private final SupervisedWaits waits;
+    private final List<BurstResult> results = new ArrayList<>();
+    private final List<BurstReport> reports = new ArrayList<>();
+    private final IneffectiveInput ineffective = new IneffectiveInput();
+    private boolean hasSentInput;
+
+    /** @param firstTests the first test of the run that has caused each set of steps */
+    TestReplay(
+            TestReplayer.Test test,
+            OriginalRun own,
+            List<ReplayedApplication> applications,
+            Map<Object, String> firstTests,
+            TestTerms terms,
+            RunOutput output) {
+        this.test = test;
+        this.cluster = test.clusters().get(0);
+        this.own = own;
+        this.applications = applications;
+        this.firstTests = firstTests;
+        this.output = output;
+        this.terms = terms;
+        this.limits = terms.limits();
+        this.ignored = new HashSet<>(limits.ignored);
+        test.demands().map(Demands::ignoring).ifPresent(ignored::addAll);
+        this.storeChanges = new StoreChanges(own.stores, own.beforeTest);
+        this.waits = new SupervisedWaits(cluster::requireNoHalt);
+    }
+
+    TestReport play(String name) {
+        String obstacle = "";
+        try {
+            limits.requireTime();
+            awaitOwnWork();
+            new CommittedRecords(cluster).noteSecrets(partition -> 0);
+            Set<String> reading = readingGroups();
+            Set<String> paused = new HashSet<>();
+            DatabaseLogins logins = new DatabaseLogins(test.databases());
+            StoreGuard guard = StoreGuards.of(own.stores, logins);
+            try (RunScope scope = new RunScope(cluster, true);
+                    TemporaryFolder folder = TemporaryFolder.create(Path.of(System.getProperty("java.io.tmpdir")));
+                    LastRestore unused = new LastRestore(own.stores, guard, terms.progress()::note)) {
+                List<WatchedInstance> started = StartedApplications.of(cluster).instances();
+                applications.forEach(application -> application.pause(scope));
+                own.sockets.onEndOfTest(started);
+                paused.addAll(reading);
+                paused.removeAll(readingGroups());
+                prepareAndPlay(name, scope, folder.path(), logins, guard);
+            } finally {
+                // Only the last restore finds what is not undone.
+                results.forEach(result -> result.guarantees().reliedOn().addAll(own.stores.reliedOn()));
+                // A later test may send at once to a consumer that begins at the latest offset.
+                if (applications.stream().allMatch(ReplayedApplication::resumes)) {
+                    waits.until(Timing.REBALANCE, () -> readingGroups().containsAll(paused));
+                }
+            }
+        } catch (IOException | RuntimeException | LinkageError e) {
+            obstacle = Stream.concat(Stream.of(e), Stream.of(e.getSuppressed()))
+                    .map(RecordedTest::reasonOf)
+                    .distinct()
+                    .collect(Collectors.joining(". Also, "));
+            StringWriter trace = new StringWriter();
+            e.printStackTrace(new PrintWriter(trace));
+            LoggerFactory.getLogger(TestReplay.class)
+                    .debug("{} is not replayed to its end: {}", name, Secrets.KNOWN.hide(trace.toString()));
+        }
+        if (obstacle.isEmpty() && results.isEmpty()) {
+            obstacle = "its application reads none of the records that it sends";
+        }
+        reports.removeIf(report -> results.stream().noneMatch(result -> result == report.seen()));
+        return new TestReport(name, reports, obstacle, hasSentInput, "");
+    }
+
+    private interface Finish extends AutoCloseable {
+        @Override
+        void close();
+    }
+
+    private void awaitOwnWork() {
+        waits.until(
+                LATE_WORK,
+                () -> own.isSilentFor(Timing.MOMENT)
+                        && ClusterAccount.workInProgress(cluster).isEmpty());
+    }
+
+    private Set<String> readingGroups() {
+        return cluster.groupIds().stream()
+                .flatMap(id -> cluster.group(id).snapshotIfPresent().stream())
+                .filter(group -> group.state().equals(GroupState.STABLE)
+                        && !group.assigned().isEmpty())
+                .map(GroupState::groupId)
+                .collect(Collectors.toSet());
+    }
+
+    private void prepareAndPlay(String name, RunScope scope, Path folder, DatabaseLogins logins, StoreGuard guard) {
+        List<Moment> moments = own.end();
+        if (!own.obstacle().isEmpty()) {
+            throw new CannotReplay(own.obstacle());
+        }
+        OriginalRecords records = new OriginalRecords(cluster, moments, own.atCommits());
+        ClusterRecording recording = ClusterRecording.save(cluster, folder.resolve("own.zip"));
+        Set<String> waived = new HashSet<>(ignored);
+        test.demands().map(Demands::notSeen).ifPresent(waived::addAll);
+        ScheduledTasks.of(scope).switchOn();
+        own.stores.beginReplays(
+                moments.stream()
+                        .flatMap(moment -> Stream.concat(Stream.of(moment.stores()), moment.atDelivery().stream()))
+                        .toList(),
+                new SavedStores.Terms(waived, terms.progress()::note));
+        ReplayEnvironment environment = new ReplayEnvironment(
+                cluster,
+                applications.stream()
+                        .flatMap(one -> one.factories(scope, logins).stream())
+                        .toList(),
+                own.stores,
+                guard,
+                output,
+                test.patience(),
+                ScheduledTasks.of(scope),
+                terms);
+        Burst.Timeline timeline = new Burst.Timeline(
+                records.all,
+                moments.get(moments.size() - 1),
+                new HashSet<>(),
+                new HashSet<>(),
+                (one, other) -> !own.stores.changes(one, other).isEmpty());
+        UnproxiedWrites unproxied = new UnproxiedWrites(scope, own.sockets, waived, this::onChangePastProxy);
+        try (Finish unused = unproxied::requireNone) {
+            playBursts(name, records, timeline, recording, folder, environment, unproxied);
+        } finally {
+            hasSentInput = unproxied.hasSentInput();
+            unproxied.addTo(results, ignored, storeChanges.writtenAtStart());
+        }
+        ineffective.removeFrom(results);
+    }
+
+    /** A test with {@code @Replay} fails for each obstacle. Any other must fail for this one too. */
+    private void onChangePastProxy(String change) {
+        if (test.demands().isEmpty()) {
+            TestMistakes.of(cluster).report(new Mistake("The replays have ended:", change));
+        }
+    }
+
+    private void playBursts(
+            String name,
+            OriginalRecords records,
+            Burst.Timeline timeline,
+            ClusterRecording recording,
+            Path folder,
+            ReplayEnvironment environment,
+            UnproxiedWrites unproxied) {
+        Supplier<Cluster> copyAtEnd = () -> recording.open(recording.length(), Cluster.Builder::start);
+        Predicate<Sent> mayBeInput = any -> true;
+        int next = 0;
+        int repetitions = 0;
+        BurstSearch search = new BurstSearch(test.stores().isEmpty());
+        while (next < records.all.size()) {
+            Sent first = records.all.get(next);
+            if (!mayBeInput.test(first) || timeline.mistaken().contains(first) || !records.mayBeDelivered(first)) {
+                next++;
+                search = new BurstSearch(test.stores().isEmpty());
+                continue;
+            }
+            Burst burst = new Burst(timeline, next, search.cut());
+            Set<String> writtenAtStart = Set.copyOf(storeChanges.writtenAtStart());
+            try (ClusterCopies copies = new ClusterCopies(
+                    recording, burst.start().time(), records.firstOffsets(), folder.resolve("copy.zip"))) {
+                play(name, burst, search, copies, copyAtEnd, environment, unproxied);
+                timeline.ofApplication().addAll(burst.authorship().repeated());
+                mayBeInput = burst::mayBeInput;
+                next += burst.input().isEmpty() ? 1 : burst.length();
+                search = new BurstSearch(test.stores().isEmpty());
+            } catch (OtherInput e) {
+                timeline.mistaken().addAll(burst.authorship().mistaken());
+                storeChanges.writtenAtStart().retainAll(writtenAtStart);
+            } catch (ClusterReplayDriver.NotPrepared e) {
+                if (++repetitions > MOST_REPETITIONS) {
+                    throw new CannotReplay(
+                            "its application holds locks or snapshots while it reaches new tables in each of "
+                                    + MOST_REPETITIONS + " replays, so they cannot be undone. Use ExactlyOnce");
+                }
+            }
+        }
+    }
+
+    private void play(
+            String name,
+            Burst burst,
+            BurstSearch search,
+            ClusterCopies copies,
+            Supplier<Cluster> copyAtEnd,
+            ReplayEnvironment environment,
+            UnproxiedWrites unproxied) {
+        SharedSteps shared = new SharedSteps(
+                firstTests,
+                applications.stream().map(ReplayedApplication::identity).toList(),
+                test.demands().isEmpty());
+        ClusterReplayDriver driver = new ClusterReplayDriver(
+                environment, burst, copies, copyAtEnd, storeChanges, ignored, shared, unproxied);
+        ReplaySequence loop = new ReplaySequence(driver, waits, test.patience().toMillis(), ignored);
+        try (Finish unused = driver::abandon) {
+            if (!hasEffect(burst, search, driver, loop)) {
+                return;
+            }
+            driver.guarding(() -> TrialLoop.run(loop));
+        } catch (ClusterReplayDriver.NoInput e) {
+            return;
+        } catch (OtherInput | ClusterReplayDriver.NotPrepared e) {
+            throw e;
+        } catch (RuntimeException e) {
+            if (!limits.isOver()) {
+                driver.faults.kinds.onFailure();
+            }
+            conclude(burst, driver, loop, "not all faults were tried. The last line of this test says why");
+            throw e;
+        }
+        driver.faults.kinds.onEnd();
+        boolean wasTried =
+                loop.history().filter(runs -> !runs.trials().isEmpty()).isPresent();
+        conclude(burst, driver, loop, limits.whyUnfinished(wasTried))
+                .filter(report -> wasTried && limits.prunes)
+                .ifPresent(report -> shared.onReplayed(
+                        name,
+                        report.settledKinds(),
+                        loop.history().orElseThrow(),
+                        report.seen().guarantees()));
+    }
+
+    /** Adds the report of a burst, if the runs that each comparison needs have ended. */
+    private Optional<BurstReport> conclude(
+            Burst burst, ClusterReplayDriver driver, ReplaySequence loop, String whyUnfinished) {
+        return loop.history().map(history -> {
+            Guarantees guarantees = loop.complete(guaranteesOf(history, driver.onlyOfEarlierWork()));
+            guarantees.reliedOn().addAll(driver.reliedOn());
+            BurstResults.addUncountedRepeats(
+                    guarantees, loop.compacted(), driver.faults.names().steps());
+            if (guarantees.findings().size() > 1) {
+                loop.softenIncidental(guarantees);
+            }
+            return add(
+                    BurstResults.of(burst, history, guarantees, loop.droppingFaults(), driver.faults, whyUnfinished));
+        });
+    }
+
+    private BurstReport add(BurstReport report) {
+        reports.add(report);
+        results.add(report.seen());
+        return report;
+    }
+
+    /** Runs the replays without a fault. Ends after the first if that shows that the burst is another, or is no input at all. */
+    private boolean hasEffect(Burst burst, BurstSearch search, ClusterReplayDriver driver, ReplaySequence loop) {
+        driver.guarding(() -> TrialLoop.run(() -> driver.firstOutcome().isPresent() ? Optional.empty() : loop.next()));
+        Outcome first = driver.firstOutcome().orElseThrow();
+        ReplayHistory history = new ReplayHistory(driver.original(), List.of(first), List.of());
+        if (!burst.authorship().mistaken().isEmpty() && !differingIn(history).isEmpty()) {
+            throw new OtherInput();
+        }
+        boolean hasEffect = !IneffectiveInput.includes(
+                burst, guaranteesOf(new ReplayHistory(first, List.of(first), List.of()), driver.onlyOfEarlierWork()));
+        if (hasEffect) {
+            driver.guarding(() -> TrialLoop.run(() -> loop.history().isPresent() ? Optional.empty() : loop.next()));
+            history = loop.history().orElseThrow();
+        }
+        Set<Target> differing = differingIn(history);
+        if (!search.accepts(differing, burst.endsInDoubt(), burst.canBeDivided())) {
+            throw new OtherInput();
+        }
+        if (!hasEffect) {
+            driver.faults.kinds.onEnd();
+            BurstReport report = add(BurstResults.of(
+                    burst,
+                    history,
+                    guaranteesOf(history, driver.onlyOfEarlierWork()),
+                    Set.of(),
+                    driver.faults,
+                    limits.whyUnfinished(false)));
+            ineffective.add(report.seen(), burst.topics(), differing.isEmpty() || burst.wasCommittedWithoutEffect());
+        }
+        return hasEffect;
+    }
+
+    /** A place that only earlier work writes has a row only if it shows a difference. */
+    private Guarantees guaranteesOf(ReplayHistory history, Set<Target> ofEarlierWork) {
+        Guarantees all = Guarantees.of(history, ignored);
+        all.findings()
+                .entrySet()
+                .removeIf(row -> ofEarlierWork.contains(row.getKey())
+                        && row.getValue().stream()
+                                .allMatch(one -> one.difference().text().equals(UnseenCauses.NO_FAULT)));
+        if (all.findings().isEmpty()) {
+            all.addUnseen(Guarantees.APPLICATION, UnseenCauses.NO_OUTPUT, "");
+        }
+        return all;
+    }
+
+    private Set<Target> differingIn(ReplayHistory history) {
+        return Expectation.of(history.original(), history.undisturbed(), ignored)
+                .unrepeatable()
+                .keySet();
+    }
+
+    /** The test's own run differs from the replays of a burst, and other input may explain that. */
+    private static final class OtherInput extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+}

@@ -1,0 +1,123 @@
+package io.tidemark.chaos.internal.replay.loop;
+
+import io.tidemark.chaos.internal.replay.comparison.Difference;
+import io.tidemark.chaos.internal.replay.comparison.Expectation;
+import io.tidemark.chaos.internal.replay.comparison.Guarantees;
+import io.tidemark.chaos.internal.replay.comparison.Outcome;
+import io.tidemark.chaos.internal.replay.comparison.ReplayHistory.Ending;
+import io.tidemark.chaos.internal.replay.comparison.ReplayHistory.Fault;
+import io.tidemark.chaos.internal.replay.comparison.TableStates;
+import io.tidemark.chaos.internal.replay.comparison.Target;
+import io.tidemark.chaos.internal.replay.loop.ReplayDriver.Further;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether an application that polls on without a commit has dropped its input. A restart would deliver that input again, but in
+ * production the next record comes first. So the fault is repeated with a further record, and compared with two undisturbed runs that have
+ * got the same record. A third run has only that record, and shows the places in which a drop would make no difference.
+ */
+final class DropCheck {
+    private static final List<Further> UNDISTURBED =
+            List.of(Further.AFTER_INPUT, Further.WITH_INPUT, Further.WITHOUT_INPUT);
+    private static final String GIVEN_UP =
+            ". The application has given the record up, and the next record commits past it";
+
+    private final Set<String> ignored;
+    private final Baseline baseline;
+    private final List<Outcome> runs = new ArrayList<>();
+
+    /** What is lost after each fault whose trial has had a clear result. */
+    private final Map<String, List<Difference>> settled = new LinkedHashMap<>();
+
+    private @Nullable Expectation expected;
+    private boolean hasFailed;
+
+    DropCheck(Set<String> ignored, Baseline baseline) {
+        this.baseline = baseline;
+        this.ignored = ignored;
+    }
+
+    /** Returns false if the application cannot process the further record even without a fault. */
+    boolean isPossible() {
+        return !hasFailed;
+    }
+
+    /** Returns how the next run gets the further record. Only {@link Further#ON_REQUEST} has the fault. */
+    Further next() {
+        return runs.size() < UNDISTURBED.size() ? UNDISTURBED.get(runs.size()) : Further.ON_REQUEST;
+    }
+
+    void addUndisturbed(Outcome outcome, Ending ending) {
+        hasFailed |= ending != Ending.FINISHED;
+        runs.add(outcome);
+        if (runs.size() == UNDISTURBED.size()) {
+            expected = Expectation.of(runs.get(0).withoutRequests(), runs.subList(0, 2), ignored);
+        }
+    }
+
+    Awaited awaitedIn(Outcome outcome, ApplicationView view) {
+        return new PendingWork(ofFurtherRecordAlone()).in(outcome, lacksOf(outcome), expected(), view, false);
+    }
+
+    private Expectation expected() {
+        return Objects.requireNonNull(expected);
+    }
+
+    private Outcome ofFurtherRecordAlone() {
+        return runs.get(UNDISTURBED.indexOf(Further.WITHOUT_INPUT));
+    }
+
+    /** Returns what is missing in the places that the input writes. The runs here may end before a slow relay has emptied its outbox. */
+    private List<Difference> lacksOf(Outcome outcome) {
+        Set<Target> usual = baseline.expected().orElseThrow().targets();
+        return expected().differences(outcome, true, Optional.empty()).stream()
+                .filter(one -> usual.contains(one.target()))
+                .filter(one -> one.mayHeal() && one.form() != Difference.Form.REPEATED)
+                .toList();
+    }
+
+    /**
+     * Notes a trial that has got the further record. Other values alone prove no drop, since that record may have overtaken a kept one.
+     *
+     * @param isInDoubt true if its restart may have brought a dropped record back
+     */
+    void addTrial(Fault fault, Outcome outcome, Ending ending, boolean isInDoubt) {
+        List<Difference> lacks = lacksOf(outcome);
+        boolean lacksInput = lacks.stream().anyMatch(one -> one.form() == Difference.Form.MISSING)
+                || (lacks.stream().anyMatch(one -> one.target().kind() == Target.Kind.TABLE)
+                        && TableStates.areEqual(outcome, ofFurtherRecordAlone()));
+        if (!outcome.deadLetters().topics().equals(runs.get(0).deadLetters().topics())) {
+            return;
+        }
+        if (ending == Ending.FINISHED && (lacksInput || (lacks.isEmpty() && !isInDoubt))) {
+            settled.put(fault.name(), lacks);
+        } else if (ending == Ending.RESTARTED && !lacksInput && !isInDoubt) {
+            settled.put(fault.name(), List.of());
+        }
+    }
+
+    /** Returns the faults after which the application has committed past a record that it had given up. */
+    Set<String> droppingFaults() {
+        return settled.keySet().stream()
+                .filter(fault -> !settled.getOrDefault(fault, List.of()).isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    /** Adds the losses that its trials have shown, and removes the doubts of the places in which a loss would have shown. */
+    void addTo(Guarantees guarantees) {
+        if (settled.isEmpty()) {
+            return;
+        }
+        lacksOf(ofFurtherRecordAlone()).forEach(one -> guarantees.removeDoubts(one.target(), settled.keySet()));
+        settled.forEach((fault, lacks) -> lacks.forEach(one -> guarantees.add(new Guarantees.Finding(
+                new Difference(one.target(), one.guarantee(), one.form(), one.text() + GIVEN_UP), fault))));
+    }
+}

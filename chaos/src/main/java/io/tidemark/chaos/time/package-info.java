@@ -1,6 +1,0 @@
-/** Internal: the system's clock, and the interface through which pure code gets its time. Thread-safe. */
-@NullMarked
-@org.jetbrains.annotations.ApiStatus.Internal
-package io.tidemark.chaos.time;
-
-import org.jspecify.annotations.NullMarked;

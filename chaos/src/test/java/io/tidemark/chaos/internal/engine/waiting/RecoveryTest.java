@@ -1,0 +1,115 @@
+package io.tidemark.chaos.internal.engine.waiting;
+
+import static io.tidemark.chaos.internal.engine.waiting.StallDiagnosis.Fact.AT_REST;
+import static io.tidemark.chaos.internal.engine.waiting.StallDiagnosis.Fact.CUT_OFF;
+import static io.tidemark.chaos.internal.engine.waiting.StallDiagnosis.Fact.DISTURBED;
+import static io.tidemark.chaos.internal.engine.waiting.StallDiagnosis.Fact.FINISHED;
+import static io.tidemark.chaos.internal.engine.waiting.StallDiagnosis.Fact.KEPT_NOWHERE;
+import static io.tidemark.chaos.internal.engine.waiting.StallDiagnosis.Fact.RESTART_HIDES_NOTHING;
+import static io.tidemark.chaos.internal.engine.waiting.StallDiagnosis.Fact.UNRESPONSIVE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.Test;
+
+class RecoveryTest {
+    private static final OutputStatus STUCK = new OutputStatus(14, 0, false);
+    private static final Duration LOOK = Duration.ofMillis(10);
+
+    private final EarlierStalls earlierStalls = new EarlierStalls();
+    private Timeouts timeouts = new Timeouts(Duration.ofSeconds(60), Duration.ZERO, false);
+
+    @Test
+    void liveInstanceGetsMoreInputAndAllThePatienceBeforeARestart() {
+        assertThat(decisions("an error", StallDiagnosis.of(DISTURBED)))
+                .containsExactly("6 s SEND_MORE", "60 s RESTART_IN_DOUBT", "120 s GIVE_UP");
+    }
+
+    @Test
+    void restartThatHidesNothingComesWhenTheOutputHasStalled() {
+        assertThat(decisions("an error", StallDiagnosis.of(DISTURBED, RESTART_HIDES_NOTHING)))
+                .containsExactly("6 s RESTART", "66 s GIVE_UP");
+    }
+
+    @Test
+    void undisturbedInstanceIsNotRestarted() {
+        assertThat(decisions("an error", StallDiagnosis.of(RESTART_HIDES_NOTHING)))
+                .containsExactly("60 s GIVE_UP");
+    }
+
+    @Test
+    void instanceThatDoesNotAnswerIsNotConvicted() {
+        assertThat(decisions("a kill", StallDiagnosis.of(UNRESPONSIVE))).containsExactly("60 s GIVE_UP_UNPROVEN");
+    }
+
+    @Test
+    void recordsThatAreKeptNowhereGetOneRestartOfAllInstances() {
+        assertThat(decisions("a kill", StallDiagnosis.of(KEPT_NOWHERE, AT_REST)))
+                .containsExactly("2 s RESTART_ALL", "62 s GIVE_UP");
+    }
+
+    @Test
+    void finishedJobRunsOnceMore() {
+        assertThat(decisions("a kill", StallDiagnosis.of(FINISHED)))
+                .containsExactly("60 s RESTART_FINISHED", "120 s GIVE_UP");
+    }
+
+    @Test
+    void openQuestionShortensTheWaitOnlyForItsOwnFault() {
+        decisions("an error", StallDiagnosis.of(DISTURBED));
+
+        assertThat(decisions("an error", StallDiagnosis.of(DISTURBED)))
+                .startsWith("6 s SEND_MORE", "6 s RESTART_IN_DOUBT");
+        assertThat(decisions("an outage", StallDiagnosis.of(DISTURBED))).contains("60 s RESTART_IN_DOUBT");
+    }
+
+    @Test
+    void poolThatNeverReconnectsIsRestartedSoonerButOnlyOnEvidence() {
+        StallDiagnosis retrying = StallDiagnosis.of(DISTURBED, CUT_OFF, RESTART_HIDES_NOTHING);
+
+        assertThat(decisions("a broken connection", retrying)).startsWith("6 s RESTART");
+        assertThat(decisions("a broken connection", retrying)).startsWith("1 s RESTART");
+        assertThat(decisions("a broken connection", StallDiagnosis.of(DISTURBED, CUT_OFF)))
+                .startsWith("6 s SEND_MORE", "60 s RESTART_IN_DOUBT");
+    }
+
+    @Test
+    void workThatCompletesNoOutputRenewsThePatience() {
+        LongFunction<OutputStatus> working = second -> new OutputStatus(7, Math.min(100, second) / 50, false);
+
+        assertThat(decisions("a kill", working, StallDiagnosis.of())).containsExactly("160 s GIVE_UP");
+    }
+
+    @Test
+    void timeInWhichTheJvmStoodStillDoesNotCount() {
+        Recovery recovery = new Recovery(timeouts, "a kill", earlierStalls, 0);
+        recovery.onLook(STUCK, 0);
+
+        assertThat(recovery.onLook(STUCK, Duration.ofHours(1).toNanos())).isEqualTo(RecoveryDecision.WAIT);
+    }
+
+    private List<String> decisions(String fault, StallDiagnosis seen) {
+        return decisions(fault, second -> STUCK, seen);
+    }
+
+    /** Returns what the machine does until it gives up, with the times in whole seconds. */
+    private List<String> decisions(String fault, LongFunction<OutputStatus> atSecond, StallDiagnosis seen) {
+        Recovery recovery = new Recovery(timeouts, fault, earlierStalls, 0);
+        List<String> decisions = new ArrayList<>();
+        for (Duration now = Duration.ZERO; now.toMinutes() < 10; now = now.plus(LOOK)) {
+            if (recovery.onLook(atSecond.apply(now.toSeconds()), now.toNanos()) == RecoveryDecision.DIAGNOSE) {
+                RecoveryDecision decision = recovery.onDiagnosis(seen);
+                if (decision != RecoveryDecision.WAIT) {
+                    decisions.add(now.toSeconds() + " s " + decision);
+                }
+                if (decision == RecoveryDecision.GIVE_UP || decision == RecoveryDecision.GIVE_UP_UNPROVEN) {
+                    break;
+                }
+            }
+        }
+        return decisions;
+    }
+}

@@ -1,0 +1,16 @@
+package io.tidemark.internal.nodes.backends;
+
+import io.tidemark.containers.RequiresEngine;
+import io.tidemark.containers.RequiresKafkaImage;
+import io.tidemark.settings.BackendType;
+import org.junit.jupiter.api.Tag;
+
+@Tag("backends")
+@RequiresEngine
+@RequiresKafkaImage
+class ApacheKafkaContainerSecurityContractIT extends SecurityContract {
+    @Override
+    protected BackendType backend() {
+        return BackendType.APACHE_KAFKA_CONTAINERS;
+    }
+}

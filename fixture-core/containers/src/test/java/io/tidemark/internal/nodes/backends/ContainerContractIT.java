@@ -1,0 +1,12 @@
+package io.tidemark.internal.nodes.backends;
+
+import io.tidemark.containers.RequiresEngine;
+import io.tidemark.settings.BackendType;
+
+@RequiresEngine
+class ContainerContractIT extends BackendContract {
+    @Override
+    Backend backend() {
+        return BackendType.CONTAINERS.create();
+    }
+}

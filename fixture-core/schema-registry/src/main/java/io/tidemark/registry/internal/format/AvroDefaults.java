@@ -1,0 +1,134 @@
+package io.tidemark.registry.internal.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.avro.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the defaults of fields by the rules of Avro 1.12. Avro's own check follows every path to a shared record, and
+ * there may be billions of paths.
+ */
+final class AvroDefaults {
+    private final Set<Schema> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    /** By value and record. A default that needs itself does not fit. */
+    private final Map<JsonNode, Map<Schema, Boolean>> fitsRecord = new IdentityHashMap<>();
+
+    /** By full name of the record and name of the field. */
+    private final Map<List<String>, JsonNode> defaults = new HashMap<>();
+
+    private int steps;
+
+    private AvroDefaults() {}
+
+    static void require(Schema schema) {
+        AvroDefaults check = new AvroDefaults();
+        check.collect(schema, Json.parse(schema.toString()));
+        check.visit(schema);
+    }
+
+    /** Reads the defaults from text: Avro keeps them as nodes of the user's Jackson, and ours is relocated. */
+    private void collect(Schema schema, JsonNode definition) {
+        if (definition.isTextual()) {
+            return;
+        }
+        switch (schema.getType()) {
+            case ARRAY -> collect(schema.getElementType(), definition.path("items"));
+            case MAP -> collect(schema.getValueType(), definition.path("values"));
+            case UNION -> {
+                for (int i = 0; i < definition.size(); i++) {
+                    collect(schema.getTypes().get(i), definition.path(i));
+                }
+            }
+            case RECORD ->
+                schema.getFields()
+                        .forEach(field ->
+                                collect(schema, field, definition.path("fields").path(field.pos())));
+            default -> {}
+        }
+    }
+
+    private void collect(Schema record, Schema.Field field, JsonNode definition) {
+        JsonNode value = definition.get("default");
+        if (value != null) {
+            Schema.Type type = field.schema().getType();
+            // Avro writes NaN and the infinities as text.
+            boolean isNumber = value.isTextual() && (type == Schema.Type.FLOAT || type == Schema.Type.DOUBLE);
+            defaults.put(
+                    List.of(record.getFullName(), field.name()),
+                    isNumber ? DoubleNode.valueOf(value.asDouble()) : value);
+        }
+        collect(field.schema(), definition.path("type"));
+    }
+
+    private @Nullable JsonNode defaultOf(Schema record, Schema.Field field) {
+        return defaults.get(List.of(record.getFullName(), field.name()));
+    }
+
+    private void visit(Schema schema) {
+        if (!visited.add(schema)) {
+            return;
+        }
+        switch (schema.getType()) {
+            case ARRAY -> visit(schema.getElementType());
+            case MAP -> visit(schema.getValueType());
+            case UNION -> schema.getTypes().forEach(this::visit);
+            case RECORD -> schema.getFields().forEach(field -> visit(schema, field));
+            default -> {}
+        }
+    }
+
+    private void visit(Schema record, Schema.Field field) {
+        JsonNode value = defaultOf(record, field);
+        if (value != null && !fits(field.schema(), value)) {
+            String type = field.schema().getFullName();
+            throw new IllegalArgumentException("field [" + field.name() + "] of record [" + record.getFullName()
+                    + "] has the default [" + value + "], which is no value of its type [" + type + "]; "
+                    + (value.isNull() ? "make the type a union with \"null\"" : "correct or remove the default"));
+        }
+        visit(field.schema());
+    }
+
+    private boolean fits(Schema schema, @Nullable JsonNode value) {
+        SchemaLimits.require(++steps, SchemaLimits.MAX_TOKENS, "steps to check the defaults of a schema");
+        if (value == null) {
+            return false;
+        }
+        return switch (schema.getType()) {
+            case NULL -> value.isNull();
+            case BOOLEAN -> value.isBoolean();
+            case INT -> value.isIntegralNumber() && value.canConvertToInt();
+            case LONG -> value.isIntegralNumber() && value.canConvertToLong();
+            case FLOAT, DOUBLE -> value.isNumber();
+            case STRING, BYTES, ENUM, FIXED -> value.isTextual();
+            case ARRAY -> value.isArray() && allFit(schema.getElementType(), value);
+            case MAP -> value.isObject() && allFit(schema.getValueType(), value);
+            case UNION -> schema.getTypes().stream().anyMatch(branch -> fits(branch, value));
+            case RECORD -> value.isObject() && fitsRecord(schema, value);
+        };
+    }
+
+    private boolean allFit(Schema schema, JsonNode values) {
+        return Json.elements(values).stream().allMatch(value -> fits(schema, value));
+    }
+
+    private boolean fitsRecord(Schema record, JsonNode value) {
+        Map<Schema, Boolean> byRecord = fitsRecord.computeIfAbsent(value, unknown -> new IdentityHashMap<>(2));
+        Boolean fits = byRecord.putIfAbsent(record, false);
+        if (fits == null) {
+            fits = record.getFields().stream()
+                    .allMatch(field -> fits(
+                            field.schema(),
+                            value.has(field.name()) ? value.get(field.name()) : defaultOf(record, field)));
+            byRecord.put(record, fits);
+        }
+        return fits;
+    }
+}

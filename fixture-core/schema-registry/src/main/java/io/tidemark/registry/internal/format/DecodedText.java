@@ -1,0 +1,58 @@
+package io.tidemark.registry.internal.format;
+
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+
+/** The JSON of one decoded key or value. It is limited, because a few bytes of data can stand for very many values. */
+final class DecodedText {
+    private static final int MAX_CHARS = 16 * 1024 * 1024;
+
+    private final StringBuilder text = new StringBuilder();
+    private int asideChars;
+
+    /** Appends JSON. */
+    DecodedText add(String json) throws IOException {
+        if (text.length() + asideChars + json.length() > MAX_CHARS) {
+            throw new IOException("its JSON would have more than " + MAX_CHARS + " characters");
+        }
+        text.append(json);
+        return this;
+    }
+
+    /** Appends a number, boolean or string, or bytes in Base64. */
+    DecodedText value(@Nullable Object value) throws IOException {
+        return add(value == null || value instanceof Long ? String.valueOf(value) : Json.write(value));
+    }
+
+    /** Appends a comma unless an object or array has just begun. */
+    DecodedText next() throws IOException {
+        char last = text.charAt(text.length() - 1);
+        return add(last == '{' || last == '[' ? "" : ",");
+    }
+
+    DecodedText member(String name) throws IOException {
+        return next().value(name).add(":");
+    }
+
+    int length() {
+        return text.length();
+    }
+
+    /** Removes the text from a position, which still counts for the limit until it is put back. */
+    String takeAside(int start) {
+        String end = text.substring(start);
+        text.setLength(start);
+        asideChars += end.length();
+        return end;
+    }
+
+    void putBack(String json) throws IOException {
+        asideChars -= json.length();
+        add(json);
+    }
+
+    @Override
+    public String toString() {
+        return text.toString();
+    }
+}

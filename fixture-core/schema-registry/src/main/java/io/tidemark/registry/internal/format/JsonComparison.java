@@ -1,0 +1,247 @@
+package io.tidemark.registry.internal.format;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.broker.pattern.BoundedPattern;
+import io.tidemark.registry.schema.RegistryError;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * Decides whether one JSON Schema, the reader, allows the documents of another, the writer. The names of the rules
+ * describe the change from the writer to the reader. This class takes combined schemas apart.
+ */
+final class JsonComparison {
+    private static final int MOST_STEPS = 1_000_000;
+    private static final int MEMBERS_OF_A_STEP = 20;
+    private static final int STEPS_OF_A_PATTERN = 500;
+    private static final int MAX_KEPT_VIOLATIONS = 20_000;
+    private static final int MAX_KEPT_PATTERNS = 16;
+    private static final List<String> UNIONS = List.of("anyOf", "oneOf");
+    private static final Set<String> STRUCTURE = Set.of(
+            "type",
+            "enum",
+            "const",
+            "pattern",
+            "not",
+            "allOf",
+            "anyOf",
+            "oneOf",
+            "properties",
+            "patternProperties",
+            "additionalProperties",
+            "required",
+            "dependencies",
+            "dependentRequired",
+            "dependentSchemas",
+            "items",
+            "prefixItems",
+            "additionalItems",
+            "uniqueItems");
+
+    private final Map<JsonNode, JsonNode> targets;
+
+    /** The parts are kept, so that a recursive schema leads to the same objects again. */
+    private final Map<JsonNode, List<JsonNode>> conditions = new IdentityHashMap<>();
+
+    private final Map<JsonNode, List<JsonNode>> alternatives = new IdentityHashMap<>();
+
+    /** The pairs that are compatible if those are whose comparison is in progress, in the order of their visits. */
+    private final Deque<Pair> visited = new ArrayDeque<>();
+
+    private final Set<Pair> assumed = new HashSet<>();
+
+    /** The first violation of each incompatible pair. There may be billions of paths to a shared subschema. */
+    private final Map<Pair, Violation> refuted = new HashMap<>();
+
+    private final Map<String, BoundedPattern> patterns = new HashMap<>();
+    private int repeatCount;
+    private int steps;
+
+    /** Equal text may have another meaning in another document, so the objects themselves are compared. */
+    private record Pair(JsonNode reader, JsonNode writer) {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Pair pair && reader == pair.reader && writer == pair.writer;
+        }
+
+        @Override
+        public int hashCode() {
+            return 31 * System.identityHashCode(reader) + System.identityHashCode(writer);
+        }
+    }
+
+    JsonComparison(Map<JsonNode, JsonNode> targets) {
+        this.targets = targets;
+    }
+
+    /** A missing schema allows everything. */
+    List<Violation> compare(JsonNode reader, JsonNode writer, String path) {
+        Pair pair = new Pair(target(reader), target(writer));
+        countSteps(1 + (pair.reader().size() + pair.writer().size()) / MEMBERS_OF_A_STEP);
+        boolean isReported = path.startsWith("#");
+        Violation known = refuted.get(pair);
+        if (known != null && (!isReported || known.place().startsWith("#") && ++repeatCount > Violation.MAX_REPORTED)) {
+            return List.of(known);
+        }
+        if (allowsAll(reader) || allowsNothing(writer) || !assumed.add(pair)) {
+            return List.of();
+        }
+        countSteps((memberCount(pair.reader()) + memberCount(pair.writer())) / MEMBERS_OF_A_STEP);
+        int visitedBefore = visited.size();
+        visited.push(pair);
+        List<Violation> found = compareParts(pair.reader(), pair.writer(), Violation.shortened(path));
+        while (!found.isEmpty() && visited.size() > visitedBefore) {
+            assumed.remove(visited.pop());
+        }
+        if (!found.isEmpty() && refuted.size() < MAX_KEPT_VIOLATIONS) {
+            refuted.put(pair, found.get(0));
+        }
+        return found;
+    }
+
+    /** Returns the number of the properties, constants and other members in the keywords of a schema. */
+    private static int memberCount(JsonNode schema) {
+        return Json.elements(schema).stream().mapToInt(JsonNode::size).sum();
+    }
+
+    /** Returns whether a pattern of {@code patternProperties} applies to a property. */
+    boolean isFound(String pattern, String name) {
+        if (!patterns.containsKey(pattern)) {
+            countSteps(STEPS_OF_A_PATTERN);
+            if (patterns.size() == MAX_KEPT_PATTERNS) {
+                patterns.clear();
+            }
+        }
+        countSteps(1 + name.length());
+        try {
+            return patterns.computeIfAbsent(pattern, JsonPattern::compile).isFoundInOrFail(name);
+        } catch (PatternSyntaxException e) {
+            throw RegistryError.INVALID_SCHEMA.exception(
+                    "The JSON schemas cannot be compared, because of a pattern in patternProperties", e);
+        }
+    }
+
+    private void countSteps(int more) {
+        steps += more;
+        if (steps > MOST_STEPS) {
+            throw RegistryError.INVALID_SCHEMA.exception("The JSON schemas cannot be compared in " + MOST_STEPS
+                    + " steps: simplify their unions and patterns");
+        }
+    }
+
+    JsonNode target(JsonNode schema) {
+        return targets.getOrDefault(schema, schema);
+    }
+
+    boolean allowsNothing(JsonNode schema) {
+        return target(schema).equals(BooleanNode.FALSE);
+    }
+
+    boolean allowsAll(JsonNode schema) {
+        return !allowsNothing(schema)
+                && Json.names(target(schema)).stream()
+                        .noneMatch(keyword -> STRUCTURE.contains(keyword) || JsonValueRules.isNumeric(keyword));
+    }
+
+    boolean reads(JsonNode reader, JsonNode writer) {
+        return compare(reader, writer, "").isEmpty();
+    }
+
+    private List<Violation> compareParts(JsonNode reader, JsonNode writer, String path) {
+        List<JsonNode> demanded = conditions.computeIfAbsent(reader, this::conditionsOf);
+        List<JsonNode> promised = conditions.computeIfAbsent(writer, this::conditionsOf);
+        List<JsonNode> read = alternatives.computeIfAbsent(reader, JsonComparison::alternativesOf);
+        if (isSplit(reader, demanded) || isSplit(writer, promised)) {
+            boolean isRead = demanded.stream().allMatch(one -> promised.stream().anyMatch(other -> reads(one, other)))
+                    || !isSplit(reader, demanded)
+                            && isSplit(reader, read)
+                            && read.stream().anyMatch(one -> reads(one, writer));
+            return isRead ? List.of() : combined(demanded.size() > promised.size(), "PRODUCT_TYPE_EXTENDED", path);
+        }
+        List<JsonNode> written = alternatives.computeIfAbsent(writer, JsonComparison::alternativesOf);
+        // Confluent refuses these two changes of form even if the reader allows every document of the writer.
+        boolean writesAnyOf = writer.has("anyOf") || writer.path("type").isArray();
+        if (reader.has("oneOf") && writesAnyOf && read.size() > 1 && written.size() > 1) {
+            return List.of(new Violation("COMBINED_TYPE_CHANGED", path));
+        }
+        if (UNIONS.stream().anyMatch(writer::has)
+                && read.size() < Set.copyOf(written).size()) {
+            return List.of(new Violation("SUM_TYPE_NARROWED", path));
+        }
+        if (isSplit(reader, read) || isSplit(writer, written)) {
+            boolean isRead = written.stream()
+                    .allMatch(one -> read.stream().anyMatch(other -> reads(other, one))
+                            || isSplit(reader, read) && isSplit(writer, written) && reads(reader, one));
+            return isRead ? List.of() : combined(read.size() < written.size(), "SUM_TYPE_NARROWED", path);
+        }
+        return comparePlain(reader, writer, path);
+    }
+
+    private static List<Violation> combined(boolean isByCount, String ruleOfCount, String path) {
+        return List.of(new Violation(isByCount ? ruleOfCount : "COMBINED_TYPE_SUBSCHEMAS_CHANGED", path));
+    }
+
+    private static boolean isSplit(JsonNode schema, List<JsonNode> parts) {
+        return parts.size() != 1 || parts.get(0) != schema;
+    }
+
+    private List<Violation> comparePlain(JsonNode reader, JsonNode writer, String path) {
+        String read = reader.path("type").asText("any");
+        String written = writer.path("type").asText("any");
+        boolean isWider = read.equals("any") || read.equals("number") && written.equals("integer");
+        if (allowsNothing(reader) || !read.equals(written) && !isWider) {
+            boolean isNarrower = read.equals("integer") && written.equals("number");
+            return List.of(new Violation(isNarrower ? "TYPE_NARROWED" : "TYPE_CHANGED", path));
+        }
+        List<Violation> found = new ArrayList<>(JsonValueRules.compare(reader, writer, path));
+        found.addAll(new JsonContentRules(this, reader, writer, path).violations());
+        if (reader.has("not") && !(writer.has("not") && reads(writer.path("not"), reader.path("not")))) {
+            found.add(new Violation("NOT_TYPE_EXTENDED", path + "/not"));
+        }
+        return found;
+    }
+
+    /** Returns schemas that a document must all match. */
+    private List<JsonNode> conditionsOf(JsonNode schema) {
+        List<JsonNode> parts = Json.elements(schema.path("allOf"));
+        UNIONS.stream()
+                .filter(schema::has)
+                .forEach(union -> parts.add(copyOf(schema).retain(union)));
+        ObjectNode rest = copyOf(schema).remove(List.of("allOf", "anyOf", "oneOf"));
+        if (!allowsAll(rest)) {
+            parts.add(rest);
+        }
+        return parts.size() > 1 || schema.has("allOf") ? parts : List.of(schema);
+    }
+
+    /** Returns schemas of which a document must match one. */
+    private static List<JsonNode> alternativesOf(JsonNode schema) {
+        if (schema.path("type").isArray()) {
+            return Json.elements(schema.path("type")).stream()
+                    .distinct()
+                    .<JsonNode>map(type -> copyOf(schema).set("type", type))
+                    .toList();
+        }
+        return UNIONS.stream()
+                .filter(schema::has)
+                .findFirst()
+                .map(union -> Json.elements(schema.path(union)))
+                .orElse(List.of(schema));
+    }
+
+    private static ObjectNode copyOf(JsonNode schema) {
+        ObjectNode copy = Json.object();
+        Json.names(schema).forEach(name -> copy.set(name, schema.path(name)));
+        return copy;
+    }
+}

@@ -1,0 +1,178 @@
+package io.tidemark.registry.internal.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.registry.internal.format.Json;
+import io.tidemark.registry.internal.store.Registration;
+import io.tidemark.registry.internal.store.SchemaJson;
+import io.tidemark.registry.internal.store.SchemaStore;
+import io.tidemark.registry.internal.store.SubjectName;
+import io.tidemark.registry.schema.RegistryError;
+import io.tidemark.registry.schema.RegistryException;
+import io.tidemark.registry.schema.SchemaReference;
+import io.tidemark.registry.schema.SchemaSource;
+import io.tidemark.registry.schema.SchemaVersion;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * The calls of Apicurio's REST API v3 that its serdes make. An artifact of the default group is the subject with its
+ * name, and one of another group is the subject {@code group:artifact}.
+ */
+record ApicurioApi(SchemaStore store) {
+    static final String ROOT = "/apis/registry/v3";
+    private static final String DEFAULT_GROUP = "default";
+
+    void addTo(Routes routes) {
+        String version = ROOT + "/groups/*/artifacts/*/versions/*";
+        routes.add("POST", ROOT + "/groups/*/artifacts", this::create);
+        routes.add("POST", ROOT + "/search/versions", this::search);
+        routes.add("GET", version, call -> metadata(version(call)));
+        addContent(routes, version, "/content", this::version);
+        addContent(routes, ROOT + "/ids/contentIds/*", "", call -> store.state()
+                .withId(call.id(), SubjectName.of(""))
+                .get(0));
+        addContent(routes, ROOT + "/ids/globalIds/*", "", call -> store.state()
+                .first("global id " + call.path(), one -> one.globalId() == call.id()));
+    }
+
+    /** Returns the body of an error (RFC 9457). */
+    static JsonNode problem(RegistryException e) {
+        String name =
+                switch (e.error()) {
+                    case SUBJECT_NOT_FOUND -> "ArtifactNotFoundException";
+                    case VERSION_NOT_FOUND -> "VersionNotFoundException";
+                    case SCHEMA_NOT_FOUND -> "ContentNotFoundException";
+                    case INCOMPATIBLE -> "RuleViolationException";
+                    default -> e.error().name();
+                };
+        return problem(status(e), name, e);
+    }
+
+    static JsonNode problem(int status, String name, RuntimeException e) {
+        return Json.object()
+                .put("status", status)
+                .put("name", name)
+                .put("title", e.getMessage())
+                .put("detail", e.getMessage());
+    }
+
+    /** Apicurio's clients do not know the status 422. */
+    static int status(RegistryException e) {
+        return e.error().status() == RegistryError.UNSUPPORTED.status()
+                ? RegistryError.BAD_REQUEST.status()
+                : e.error().status();
+    }
+
+    private void addContent(Routes routes, String path, String content, Function<RestCall, SchemaVersion> find) {
+        routes.add("GET", path + content, call -> content(call, find.apply(call)));
+        routes.add("GET", path + "/references", call -> find.apply(call).schema().references().stream()
+                .map(reference ->
+                        coordinates(reference.subject(), reference.version()).put("name", reference.name()))
+                .toList());
+    }
+
+    private String content(RestCall call, SchemaVersion version) {
+        if (!call.parameter("references").equals("DEREFERENCE")
+                || version.schema().references().isEmpty()) {
+            return version.schema().text();
+        }
+        return store.parsed(version)
+                .resolved()
+                .orElseThrow(() -> RegistryError.UNSUPPORTED.exception(
+                        "Tidemark's schema registry supports references=DEREFERENCE only for Avro, and not for "
+                                + version));
+    }
+
+    private Object create(RestCall call) {
+        JsonNode body = call.json();
+        String subject = subject(call.path().get(0), body.path("artifactId").asText(""));
+        List<SchemaVersion> versions = store.state().versions(subject, true);
+        String number = body.at("/firstVersion/version").asText("latest");
+        if (call.parameter("ifExists").equals("CREATE_VERSION") && number.equals("latest") && !versions.isEmpty()) {
+            number = String.valueOf(versions.get(versions.size() - 1).version() + 1);
+        } else if (!call.parameter("ifExists").endsWith("CREATE_VERSION") && !versions.isEmpty()) {
+            throw RegistryError.INCOMPATIBLE.exception(
+                    "Artifact [" + subject + "] exists; add ifExists=FIND_OR_CREATE_VERSION");
+        }
+        JsonNode content = body.at("/firstVersion/content");
+        SchemaSource schema = new SchemaSource(
+                SchemaJson.type(body.path("artifactType").asText("")),
+                content.path("content").asText(""),
+                Json.elements(content.path("references")).stream()
+                        .map(ApicurioApi::reference)
+                        .toList());
+        ObjectNode created = metadata(store.register(
+                        subject,
+                        schema,
+                        new Registration(call.flag("canonical"), -1, RestCall.version(number), false, null, false))
+                .version());
+        return Map.of(
+                "version", created, "artifact", created.deepCopy().retain("groupId", "artifactId", "artifactType"));
+    }
+
+    private static SchemaReference reference(JsonNode json) {
+        return new SchemaReference(
+                json.path("name").asText(),
+                subject(json.path("groupId").asText(""), json.path("artifactId").asText()),
+                RestCall.version(json.path("version").asText("latest")));
+    }
+
+    private Object search(RestCall call) {
+        if (call.parameter("artifactId").isEmpty()) {
+            throw RegistryError.UNSUPPORTED.exception(
+                    "Tidemark's schema registry searches only one artifact: add the parameter [artifactId]");
+        }
+        List<ObjectNode> found =
+                store.state().versions(subject(call.parameter("groupId"), call.parameter("artifactId")), false).stream()
+                        .filter(version -> hasContent(version, call))
+                        .sorted(Comparator.comparingInt(SchemaVersion::globalId).reversed())
+                        .map(ApicurioApi::metadata)
+                        .toList();
+        return Map.of("count", found.size(), "versions", call.page(found.stream()));
+    }
+
+    /** A search has no references, so the content is read with those of each version. */
+    private boolean hasContent(SchemaVersion version, RestCall call) {
+        SchemaSource wanted = new SchemaSource(
+                version.schema().type(), call.body(), version.schema().references());
+        try {
+            return store.candidate(version.subject(), wanted)
+                    .findIn(List.of(version), call.flag("canonical"))
+                    .isPresent();
+        } catch (RegistryException invalidWithTheseReferences) {
+            return false;
+        }
+    }
+
+    private SchemaVersion version(RestCall call) {
+        List<String> path = call.path();
+        return store.state()
+                .version(
+                        subject(path.get(0), path.get(1)),
+                        RestCall.version(path.get(2).replace("branch=latest", "latest")),
+                        false);
+    }
+
+    private static String subject(String group, String artifact) {
+        return group.isEmpty() || group.equals(DEFAULT_GROUP) ? artifact : group + ":" + artifact;
+    }
+
+    private static ObjectNode coordinates(String subject, int version) {
+        int colon = subject.indexOf(':');
+        ObjectNode json = Json.object().put("version", String.valueOf(version));
+        return colon < 1
+                ? json.put("artifactId", subject)
+                : json.put("groupId", subject.substring(0, colon)).put("artifactId", subject.substring(colon + 1));
+    }
+
+    private static ObjectNode metadata(SchemaVersion version) {
+        return coordinates(version.subject(), version.version())
+                .put("artifactType", version.schema().type().name())
+                .put("contentId", version.id())
+                .put("globalId", version.globalId())
+                .put("state", "ENABLED");
+    }
+}

@@ -1,0 +1,262 @@
+package io.tidemark.registry.internal.http;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import io.tidemark.internal.support.http.HttpGuard;
+import io.tidemark.internal.support.http.HttpPorts;
+import io.tidemark.registry.internal.format.Json;
+import io.tidemark.registry.internal.store.SchemaStore;
+import io.tidemark.registry.schema.RegistryError;
+import io.tidemark.registry.schema.RegistryException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Serves the REST APIs on one port, which it keeps until it is closed. */
+public final class RegistryServer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(RegistryServer.class);
+    private static final int SMALL_BODY_BYTES = 128 * 1024;
+    private static final int MOST_REFUSALS = 10;
+    private static final int MOST_REFUSAL_CHARS = 500;
+    private static final int CLOSE_TIMEOUT_SECONDS = 10;
+    private static final int OK = 200;
+
+    /** The first segment of the paths with which assertions read schemas. Faults are meant for the application only. */
+    static final String OF_ASSERTIONS = "tidemark-assertions";
+
+    private final Routes routes = new Routes();
+    private final List<HttpFault> faults = new CopyOnWriteArrayList<>();
+    private final Deque<String> refusals = new ArrayDeque<>();
+
+    /** The trees of a large body take many times its size, so only one request at a time builds them. */
+    private final Object largeBodyLock = new Object();
+
+    private final HttpGuard guard;
+    private final Login login;
+    private final boolean usesPlain409;
+    private final HttpServer server;
+    private final ExecutorService threads;
+    private final String url;
+    private volatile boolean hasApicurioClients;
+
+    /**
+     * @param usesPlain409 true to report an incompatible schema with the code 409 instead of 40901
+     * @param tls null for plain HTTP
+     */
+    public RegistryServer(
+            InetSocketAddress address,
+            SchemaStore store,
+            String clusterId,
+            boolean usesPlain409,
+            Login login,
+            @Nullable SSLContext tls) {
+        this.guard = new HttpGuard(address.getHostString());
+        this.login = login;
+        this.usesPlain409 = usesPlain409;
+        new ConfluentApi(store).addTo(routes);
+        new SettingsApi(store, clusterId, usesPlain409).addTo(routes);
+        new ApicurioApi(store).addTo(routes);
+        try {
+            server = tls == null ? HttpPorts.bind(HttpServer.create(), address) : https(address, tls);
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "The schema registry cannot listen at [" + address + "]: " + e.getMessage(), e);
+        }
+        int port = server.getAddress().getPort();
+        String host = address.getAddress().isAnyLocalAddress() ? "localhost" : address.getHostString();
+        url = (tls == null ? "http://" : "https://") + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        threads = Executors.newCachedThreadPool(task -> daemon(task, port));
+        server.setExecutor(threads);
+        server.createContext("/", this::handle);
+        // The server's own thread inherits the daemon flag. Spring closes its clusters only when the JVM exits.
+        CompletableFuture.runAsync(server::start, threads).join();
+    }
+
+    private static HttpServer https(InetSocketAddress address, SSLContext tls) throws IOException {
+        HttpsServer server = HttpPorts.bind(HttpsServer.create(), address);
+        server.setHttpsConfigurator(new HttpsConfigurator(tls));
+        return server;
+    }
+
+    private static Thread daemon(Runnable task, int port) {
+        Thread thread = new Thread(task, "tidemark-schema-registry-" + port);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    public String url() {
+        return url;
+    }
+
+    public String apicurioUrl() {
+        return url + ApicurioApi.ROOT;
+    }
+
+    /** Returns the addresses at which no fault applies. */
+    public Map<String, String> readerConfig() {
+        String root = url + "/" + OF_ASSERTIONS;
+        return Map.of("schema.registry.url", root, "apicurio.registry.url", root + ApicurioApi.ROOT);
+    }
+
+    public void add(HttpFault fault) {
+        faults.add(fault);
+    }
+
+    public void remove(HttpFault fault) {
+        faults.remove(fault);
+    }
+
+    /** Returns the last requests that have failed, each with its error. */
+    public synchronized List<String> refusals() {
+        return List.copyOf(refusals);
+    }
+
+    /** Returns whether a client has called Apicurio's API. */
+    public boolean hasApicurioClients() {
+        return hasApicurioClients;
+    }
+
+    /** Forgets the requests so far. */
+    public synchronized void reset() {
+        hasApicurioClients = false;
+        refusals.clear();
+    }
+
+    private synchronized void remember(HttpExchange exchange, int code, RuntimeException e) {
+        String refusal =
+                exchange.getRequestMethod() + " " + exchange.getRequestURI() + " with " + code + ": " + e.getMessage();
+        refusals.addLast(refusal.substring(0, Math.min(refusal.length(), MOST_REFUSAL_CHARS)));
+        if (refusals.size() > MOST_REFUSALS) {
+            refusals.removeFirst();
+        }
+    }
+
+    private void handle(HttpExchange exchange) throws IOException {
+        try {
+            byte[] body = RequestBody.read(exchange);
+            String foreign = guard.refusal(exchange);
+            if (foreign != null) {
+                throw Denial.forbidden(foreign);
+            }
+            if (!exchange.getRequestURI().getPath().startsWith("/" + OF_ASSERTIONS + "/")) {
+                for (HttpFault fault : faults) {
+                    fault.beforeRequest();
+                }
+            }
+            login.check(exchange.getRequestHeaders().getFirst("Authorization"));
+            if (isApicurio(exchange)) {
+                hasApicurioClients = true;
+            }
+            send(exchange, OK, answer(exchange, body));
+        } catch (Denial e) {
+            deny(exchange, e);
+        } catch (RegistryException e) {
+            refuse(exchange, e);
+        } catch (RuntimeException | StackOverflowError e) {
+            LOG.warn(
+                    "The schema registry could not answer {} {}",
+                    exchange.getRequestMethod(),
+                    exchange.getRequestURI(),
+                    e);
+            refuse(exchange, RegistryError.INTERNAL.exception("The schema registry has failed", e));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } finally {
+            exchange.close();
+        }
+    }
+
+    private String answer(HttpExchange exchange, byte[] body) {
+        Supplier<String> answer = () -> routes.answer(
+                RestCall.of(exchange.getRequestMethod(), exchange.getRequestURI(), RequestBody.text(exchange, body)));
+        if (body.length <= SMALL_BODY_BYTES) {
+            return answer.get();
+        }
+        synchronized (largeBodyLock) {
+            return answer.get();
+        }
+    }
+
+    private void deny(HttpExchange exchange, Denial e) throws IOException {
+        boolean isForbidden = e.status() == HttpGuard.FORBIDDEN;
+        if (!isForbidden) {
+            String scheme = login.scheme().isEmpty() ? "Basic" : login.scheme();
+            exchange.getResponseHeaders().set("WWW-Authenticate", scheme + " realm=\"SchemaRegistry\"");
+        }
+        remember(exchange, e.code(), e);
+        String name = isForbidden ? "ForbiddenException" : "NotAuthorizedException";
+        send(
+                exchange,
+                e.status(),
+                isApicurio(exchange) ? ApicurioApi.problem(e.status(), name, e).toString() : error(e.code(), e));
+    }
+
+    private void refuse(HttpExchange exchange, RegistryException e) throws IOException {
+        int code = usesPlain409 && e.error() == RegistryError.INCOMPATIBLE
+                ? e.error().status()
+                : e.error().code();
+        remember(exchange, code, e);
+        if (isApicurio(exchange)) {
+            send(exchange, ApicurioApi.status(e), ApicurioApi.problem(e).toString());
+        } else {
+            send(exchange, e.error().status(), error(code, e));
+        }
+    }
+
+    private static String error(int code, RuntimeException e) {
+        return Json.object()
+                .put("error_code", code)
+                .put("message", e.getMessage())
+                .toString();
+    }
+
+    private static boolean isApicurio(HttpExchange exchange) {
+        String path = exchange.getRequestURI().getPath();
+        return path.startsWith("/apis/registry/") || path.startsWith("/" + OF_ASSERTIONS + "/apis/registry/");
+    }
+
+    private static void send(HttpExchange exchange, int status, String text) throws IOException {
+        byte[] body = text.getBytes(StandardCharsets.UTF_8);
+        boolean isPlain = isApicurio(exchange)
+                || "application/json".equals(exchange.getRequestHeaders().getFirst("Accept"));
+        exchange.getResponseHeaders()
+                .set("Content-Type", isPlain ? "application/json" : "application/vnd.schemaregistry.v1+json");
+        // The JDK's server writes headers and body separately. On a reused connection, Nagle's algorithm adds 40 ms.
+        exchange.getResponseHeaders().set("Connection", "close");
+        exchange.sendResponseHeaders(status, body.length);
+        exchange.getResponseBody().write(body);
+    }
+
+    @Override
+    public void close() {
+        if (threads.isShutdown()) {
+            return;
+        }
+        server.stop(0);
+        threads.shutdownNow();
+        try {
+            if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn("A request to the schema registry at {} still runs after it was closed", url);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

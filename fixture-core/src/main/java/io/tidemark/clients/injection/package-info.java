@@ -1,9 +1,0 @@
-/**
- * Injects producers, consumers and admin clients into parameters and fields of a test.
- * {@link io.tidemark.clients.injection.ClientParameters} is found as a service.
- */
-@NullMarked
-@org.jetbrains.annotations.ApiStatus.Internal
-package io.tidemark.clients.injection;
-
-import org.jspecify.annotations.NullMarked;

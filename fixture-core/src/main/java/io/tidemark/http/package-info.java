@@ -1,8 +1,0 @@
-/**
- * Internal: what all HTTP servers of Tidemark share. Immutable; safe from any thread.
- */
-@NullMarked
-@org.jetbrains.annotations.ApiStatus.Internal
-package io.tidemark.http;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,190 @@
+package io.tidemark.internal.explain.causes;
+
+import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
+import io.tidemark.TopicHandle;
+import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.explain.causes.ProducerCauses.Copy;
+import io.tidemark.internal.nodes.account.Account;
+import io.tidemark.internal.nodes.account.When;
+import io.tidemark.internal.nodes.account.Write;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.RecordText;
+import io.tidemark.state.ReplicaRecord;
+import io.tidemark.state.TransactionOutcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Tells an assertion what has happened to the records that it misses, or finds twice. */
+public final class RecordStories {
+    private static final int MOST_TOLD = 3;
+    private static final int MOST_WRITES = 20;
+
+    private final TopicHandle topic;
+    private final Cluster cluster;
+    private final Account account;
+    private final Optional<When> testStart;
+
+    public RecordStories(TopicHandle topic) {
+        this.topic = topic;
+        this.cluster = topic.cluster();
+        this.account = ClusterAccount.of(cluster);
+        this.testStart = ClusterAccount.testStart(cluster);
+    }
+
+    /** Returns a sentence for each of the first values. */
+    public List<String> ofMissing(List<String> values) {
+        return values.stream()
+                .distinct()
+                .limit(MOST_TOLD)
+                .flatMap(value -> ofMissing(value).map(story -> Words.inSentence(value) + " " + story).stream())
+                .toList();
+    }
+
+    private Optional<String> ofMissing(String value) {
+        Optional<Write> last = account.writes().stream()
+                .filter(write ->
+                        write.records().stream().anyMatch(record -> value.equals(RecordText.exactValue(record))))
+                .reduce((earlier, later) -> isHere(earlier) && !isHere(later) ? earlier : later);
+        if (last.filter(this::isHere).isPresent()) {
+            return fateOf(last.get(), factsOf(List.of(last.get())))
+                    .map(fate -> isEarlier(last.get()) ? "(from before this test) " + fate : fate);
+        }
+        boolean knowsAll = ClusterAccount.isKept(cluster)
+                && account.hasAllWrites()
+                && account.writes().stream().filter(this::isHere).allMatch(RecordStories::isLegible);
+        if (!knowsAll) {
+            return ofLostWrites().stream().findFirst().map(story -> "may be in this write: " + story);
+        }
+        return Optional.of((hasOlderRecords()
+                                ? "was not sent to %s by a client since the cluster started or was reset"
+                                : "was never sent to %s by a client")
+                        .formatted(topic.name())
+                + last.map(this::elsewhere).orElse(", as far as the brokers have seen"));
+    }
+
+    /** Returns true if a partition has records from before the account, as those of saved data are. */
+    private boolean hasOlderRecords() {
+        return cluster.partitionsNow().stream()
+                .filter(state -> state.topic().equals(topic.name())
+                        && state.highWatermark().orElse(0) > 0)
+                .anyMatch(state -> account.writes().stream()
+                        .noneMatch(write ->
+                                write.covers(0) && write.partition().toString().equals(state.name())));
+    }
+
+    private String elsewhere(Write write) {
+        String readers = Words.listed(account.deliveries().stream()
+                .filter(sent -> sent.partition().equals(write.partition()) && sent.covers(write.baseOffset()))
+                .map(sent -> Words.client(sent.clientId())));
+        return ". " + Words.client(write.clientId()) + " sent it to " + write.partition()
+                + (readers.isEmpty() ? "" : ", from where it went to " + readers);
+    }
+
+    /** Assertions compare the JSON of a value that begins with the magic byte of a schema registry. */
+    private static boolean isLegible(Write write) {
+        List<ReplicaRecord> records = write.records();
+        return records.size() == write.batch().recordCount()
+                && records.stream()
+                        .noneMatch(record -> String.valueOf(record.valueText()).startsWith("\0")
+                                || record.headers().stream()
+                                        .anyMatch(header -> header.name().endsWith("_schema_id")));
+    }
+
+    /** Returns a sentence for each of the first among the newest writes whose records cannot be read. */
+    public List<String> ofLostWrites() {
+        List<Write> all = ProducerCauses.lastAttempts(
+                account.writes().stream().filter(this::isHere).toList());
+        List<Write> newest = all.stream()
+                .skip(Math.max(0, all.size() - MOST_WRITES))
+                .sorted(Comparator.comparing(this::isEarlier))
+                .toList();
+        Facts facts = factsOf(newest);
+        return newest.stream()
+                .flatMap(write -> fateOf(write, facts)
+                        .map(fate -> (isEarlier(write) ? "Before this test: " : "") + Words.of(write) + " " + fate)
+                        .stream())
+                .limit(MOST_TOLD)
+                .toList();
+    }
+
+    private boolean isEarlier(Write write) {
+        return testStart.filter(write.when()::isBefore).isPresent();
+    }
+
+    private boolean isHere(Write write) {
+        return write.partition().topic().equals(topic.name());
+    }
+
+    private static Optional<String> fateOf(Write write, Facts facts) {
+        LeaderLog log = facts.logs.get(write.partition());
+        return new WriteFates(facts).of(write).map(Cause::text).or(() -> {
+            if (log == null
+                    || write.baseOffset() < log.state().lastStableOffset().orElse(Long.MAX_VALUE)) {
+                return Optional.empty();
+            }
+            return Optional.of("is at offset " + write.baseOffset() + " of " + write.partition()
+                    + (write.baseOffset() < log.state().highWatermark().orElse(0)
+                            ? ", where an open transaction hides it from read_committed consumers"
+                            : ", but not yet on all replicas of the ISR "
+                                    + log.state().isr()));
+        });
+    }
+
+    private static Predicate<ReplicaRecord> firstRecordOf(Write write) {
+        return write.acks() == 0 ? WriteFates.mayBeFirstOf(write) : record -> record.offset() == write.baseOffset();
+    }
+
+    /** Of the logs, keeps only the first record of each write. */
+    private Facts factsOf(List<Write> writes) {
+        List<PartitionState> partitions = cluster.partitionsNow();
+        List<LeaderLog> logs = new ArrayList<>();
+        for (PartitionState state : partitions) {
+            List<Predicate<ReplicaRecord>> open = writes.stream()
+                    .filter(write -> write.partition().toString().equals(state.name()))
+                    .map(RecordStories::firstRecordOf)
+                    .collect(Collectors.toCollection(ArrayList::new));
+            if (!open.isEmpty() && state.leader().isPresent()) {
+                List<ReplicaRecord> kept = new ArrayList<>();
+                topic.partition(state.partition())
+                        .forEachRecordOn(state.leader().getAsInt(), record -> {
+                            if (open.removeIf(isFirst -> isFirst.test(record))) {
+                                kept.add(record);
+                            }
+                        });
+                logs.add(new LeaderLog(state, kept, 0));
+            }
+        }
+        return new Facts(account, partitions, logs, cluster::timeline);
+    }
+
+    /** Returns a sentence for each of the first values that occur more than once among the records of the topic's partitions. */
+    public List<String> ofRepeated(SortedMap<Integer, List<ReplicaRecord>> records, List<String> values) {
+        ProducerCauses causes = new ProducerCauses(new Facts(account, List.of(), List.of(), cluster::timeline));
+        Map<String, List<Copy>> copies = new LinkedHashMap<>();
+        values.stream()
+                .distinct()
+                .limit(Diagnosis.MOST_EXAMINED)
+                .forEach(value -> copies.put(value, new ArrayList<>()));
+        records.forEach((partition, all) ->
+                all.forEach(record -> Optional.ofNullable(copies.get(String.valueOf(RecordText.exactValue(record))))
+                        .ifPresent(same -> same.add(new Copy(new TopicPartition(topic.name(), partition), record)))));
+        return copies.values().stream()
+                .filter(same -> same.size() > 1)
+                .limit(MOST_TOLD)
+                .map(same -> same.stream()
+                        .filter(copy -> copy.record().transactionOutcome() == TransactionOutcome.ABORTED)
+                        .findFirst()
+                        .map(aborted -> Words.of(aborted.record()) + " at " + aborted
+                                + " belongs to an aborted transaction, which readCommitted() leaves out")
+                        .orElseGet(() -> causes.duplicate(same).text()))
+                .toList();
+    }
+}

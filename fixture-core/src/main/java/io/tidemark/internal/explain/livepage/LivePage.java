@@ -1,0 +1,128 @@
+package io.tidemark.internal.explain.livepage;
+
+import io.tidemark.Cluster;
+import io.tidemark.internal.explain.livepage.story.Story;
+import io.tidemark.internal.support.html.Html;
+import io.tidemark.state.PartitionState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/** Shows the user's cluster or that of a story, and executes the buttons. All browsers see the same one. Thread-safe. */
+final class LivePage implements AutoCloseable {
+    private final Controls ofUser;
+    private final Set<String> pressed = ConcurrentHashMap.newKeySet();
+    private volatile Shown shown;
+    private boolean isClosed;
+
+    private record Shown(Controls controls, @Nullable StoryRun story) {}
+
+    LivePage(Cluster cluster) {
+        this.ofUser = new Controls(cluster);
+        this.shown = new Shown(ofUser, null);
+    }
+
+    /** Returns the page without the state of the cluster, which its script fetches. */
+    static String frame() {
+        return Html.document("Tidemark live page", """
+                <link rel="icon" href="data:,"><link rel="stylesheet" href="page.css"><script defer src="page.js"></script>
+                """, """
+                <header><h1>Tidemark</h1><p id="status" role="status"></p>
+                <label><input type="checkbox" id="live" checked> Keep updating</label>
+                <p id="silence" class="failure" role="alert" hidden></p></header>
+                <main><noscript>This page needs JavaScript.</noscript></main>
+                """);
+    }
+
+    /** Renders the current state, with the details of a partition; of the first one if none has that name. */
+    String view(String partition) {
+        Shown now = shown;
+        Cluster cluster = now.controls().cluster();
+        StateView state = new StateView(cluster, partition);
+        StringBuilder html = new StringBuilder("<nav aria-label=\"Stories\"><b>Stories</b>")
+                .append(Button.row(storyButtons(now)))
+                .append("</nav><div id=\"controls\" data-cluster=\"")
+                .append(Html.escaped(cluster.clusterId()))
+                .append("\">");
+        for (Controls.Group group : now.controls().groups(state.selected())) {
+            html.append("<div><h2>")
+                    .append(group.headingHtml())
+                    .append("</h2>")
+                    .append(Button.row(group.buttons()))
+                    .append("</div>");
+        }
+        html.append(Html.element(
+                        "p",
+                        "note",
+                        "Cut separates a node from the other nodes. Stall stops a broker's fetches from leaders."))
+                .append("</div><div id=\"state\">");
+        StoryRun story = now.story();
+        return html
+                + (story == null ? state.toHtml(Story.Focus.PARTITIONS) : story.toHtml() + state.toHtml(story.focus()))
+                + "</div>";
+    }
+
+    /**
+     * Executes a button, if the page still has it. The browser says which cluster and partition it shows, so that an old
+     * view never acts on other ones.
+     */
+    void press(String clusterId, String partition, String name) {
+        if (!pressed.add(name)) {
+            throw new IllegalStateException("The button [" + name + "] still waits for the cluster.");
+        }
+        try {
+            Shown now = shown;
+            Cluster cluster = now.controls().cluster();
+            PartitionState selected = cluster.partitionsNow().stream()
+                    .filter(each -> each.name().equals(partition))
+                    .findFirst()
+                    .orElse(null);
+            List<Button> buttons = new ArrayList<>(storyButtons(now));
+            now.controls().groups(selected).forEach(group -> buttons.addAll(group.buttons()));
+            if (now.story() != null) {
+                buttons.add(now.story().next());
+            }
+            buttons.stream()
+                    .filter(button -> button.name().equals(name)
+                            && button.isEnabled()
+                            && cluster.clusterId().equals(clusterId))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalStateException(
+                            "The button [" + name + "] is not available now; look at the current state of the page."))
+                    .action()
+                    .run();
+        } finally {
+            pressed.remove(name);
+        }
+    }
+
+    private List<Button> storyButtons(Shown now) {
+        List<Button> buttons = new ArrayList<>();
+        Story.all().forEach(story -> buttons.add(new Button(story.title(), "", true, () -> begin(story))));
+        buttons.add(new Button("Back to your cluster", "", now.story() != null, () -> show(new Shown(ofUser, null))));
+        return buttons;
+    }
+
+    private synchronized void begin(Story story) {
+        if (!isClosed) {
+            StoryRun run = new StoryRun(story);
+            show(new Shown(new Controls(run.cluster()), run));
+        }
+    }
+
+    private synchronized void show(Shown next) {
+        StoryRun ended = shown.story();
+        shown = next;
+        if (ended != null) {
+            ended.cluster().close();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        isClosed = true;
+        show(new Shown(ofUser, null));
+    }
+}

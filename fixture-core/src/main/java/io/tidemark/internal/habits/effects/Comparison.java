@@ -1,0 +1,211 @@
+package io.tidemark.internal.habits.effects;
+
+import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
+import io.tidemark.HabitControl;
+import io.tidemark.internal.habits.effects.Judgement.Finding;
+import io.tidemark.internal.habits.effects.Judgement.Kind;
+import io.tidemark.internal.nodes.account.Account;
+import io.tidemark.internal.nodes.account.Delivery;
+import io.tidemark.internal.nodes.account.When;
+import io.tidemark.internal.nodes.account.Write;
+import io.tidemark.internal.support.html.Html;
+import io.tidemark.internal.support.waiting.Wait;
+import io.tidemark.settings.Habit;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.RecordText;
+import io.tidemark.state.ReplicaRecord;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Delivers one record again, and finds out what that changes. */
+final class Comparison {
+    /** For what a listener has begun without waiting for it, such as a send. */
+    private static final long LINGER_MS = 500;
+
+    private static final int LONGEST_KEY = 40;
+
+    private final Cluster cluster;
+    private final JudgedCluster shared;
+    private final Databases databases;
+    private final Judgement judgement;
+    private final Delivery delivery;
+    private final When startOfTest;
+    private When lastLook;
+    private List<Write> lastWrites = List.of();
+
+    Comparison(Cluster cluster, Databases databases, Judgement judgement, Delivery delivery, When startOfTest) {
+        this.startOfTest = startOfTest;
+        this.cluster = cluster;
+        this.shared = JudgedCluster.of(cluster);
+        this.databases = databases;
+        this.judgement = judgement;
+        this.delivery = delivery;
+        this.lastLook = ClusterAccount.now(cluster);
+    }
+
+    /** Returns false if the group has not handled the record again. */
+    boolean run(PartitionState partition, ReplicaRecord record) {
+        int tests = shared.begunTests.get();
+        changesAfter(LINGER_MS);
+        When start = lastLook;
+        Optional<FirstDelivery> original = FirstDelivery.of(cluster, startOfTest, delivery, record.offset());
+        List<Write> firstWrites;
+        Map<String, Change> first;
+        Map<String, Change> second;
+        boolean isKnown;
+        try (LostCommit commit = new LostCommit(cluster, delivery.groupId(), partition, record.offset())) {
+            if (!commit.deliverAgain()) {
+                return false;
+            }
+            judgement.met().add(Habit.REDELIVERY);
+            first = changesAfter(LINGER_MS);
+            firstWrites = lastWrites;
+            Map<String, Change> suspected = differentAnswers(original, firstWrites, firstWrites);
+            isKnown = Stream.concat(first.values().stream(), suspected.values().stream())
+                    .allMatch(change -> !change.doubt().isEmpty() || shared.confirmed.contains(idOf(change)));
+            // Only one more answer tells a difference from a value that is generated anew.
+            boolean comesTwice = !isKnown || !suspected.isEmpty();
+            if (comesTwice && !commit.deliverAgain()) {
+                return false;
+            }
+            second = comesTwice ? changesAfter(LINGER_MS) : first;
+        }
+        List<Write> secondWrites = lastWrites;
+        // A periodic writer that has hit both deliveries also hits a time as long as both.
+        Map<String, Change> idle = isKnown || Collections.disjoint(first.keySet(), second.keySet())
+                ? Map.of()
+                : changesAfter(start.msUntil(lastLook) - lastLook.msUntil(ClusterAccount.now(cluster)));
+        first.putAll(differentAnswers(original, firstWrites, secondWrites));
+        // A writer that has hit both deliveries may have ended before the idle time, as another test does.
+        boolean needsThird = !isKnown
+                && first.values().stream()
+                        .anyMatch(change -> change.kind() != Kind.DUPLICATE
+                                && change.doubt().isEmpty()
+                                && second.containsKey(change.place())
+                                && !idle.containsKey(change.place()));
+        Map<String, Change> third = second;
+        if (needsThird) {
+            try (LostCommit commit = new LostCommit(cluster, delivery.groupId(), partition, record.offset())) {
+                if (!commit.deliverAgain()) {
+                    return false;
+                }
+                third = changesAfter(LINGER_MS);
+            }
+        }
+        for (Change change : first.values()) {
+            String doubt = change.doubt();
+            if (shared.begunTests.get() != tests) {
+                doubt = "another test has used the cluster meanwhile";
+            } else if (databases.hasLostATable()) {
+                doubt = "a table could not be read again";
+            } else if (idle.containsKey(change.place())) {
+                doubt = "it also changes without a delivery";
+            } else if (!second.containsKey(change.place())) {
+                doubt = "one more delivery did not, so the listener may have restored what the test had changed";
+            } else if (!third.containsKey(change.place())) {
+                doubt = "a delivery after a pause did not, so it may be the work of somebody else";
+            }
+            report(record, change, doubt);
+        }
+        return true;
+    }
+
+    /** Returns changes that take the place of those which only count the records. */
+    private static Map<String, Change> differentAnswers(
+            Optional<FirstDelivery> original, List<Write> first, List<Write> second) {
+        Map<String, Change> changes = new TreeMap<>();
+        first.stream().map(write -> write.partition().topic()).distinct().forEach(topic -> original.flatMap(
+                        answer -> answer.differenceIn(topic, first, second))
+                .map(difference -> new Change(
+                        Kind.DIFFERENT_ANSWER,
+                        placeOf(topic),
+                        "gave a different answer: " + difference.text(),
+                        difference.isSure()
+                                ? Names.doubtAbout(topic)
+                                : "the number may be measured or drawn anew each time"))
+                .ifPresent(change -> changes.put(change.place(), change)));
+        return changes;
+    }
+
+    private static String placeOf(String topic) {
+        return "topic " + topic;
+    }
+
+    private void report(ReplicaRecord record, Change change, String doubt) {
+        String key = RecordText.exactKey(record);
+        String what = "delivery of " + delivery.partition() + " offset " + record.offset()
+                + (key != null && !key.isEmpty()
+                        ? " (key " + Html.shortened(RecordText.printed(key), LONGEST_KEY) + ")"
+                        : "")
+                + " to group [" + delivery.groupId() + "]";
+        String subject = Subjects.of(cluster)
+                .consumer(
+                        delivery.clientId(),
+                        delivery.groupId(),
+                        delivery.partition().topic());
+        if (doubt.isEmpty()) {
+            shared.confirmed.add(idOf(change));
+            judgement.add(
+                    "A repeated " + what + " " + change.text() + ".",
+                    new Finding(change.kind(), subject, cureOf(change.kind())));
+        } else {
+            judgement.add(
+                    "During a repeated " + what + ", something " + change.text() + ". That may be right: " + doubt
+                            + ".",
+                    new Finding(Kind.GAP, subject, ""));
+        }
+    }
+
+    private static String cureOf(Kind harm) {
+        return switch (harm) {
+            case DIFFERENT_ANSWER ->
+                "Store the first answer under the id of the record, and send the same answer when the record comes again.";
+            case DUPLICATE ->
+                "Let the consumers of the output ignore duplicates, or write it and commit the offset in one Kafka transaction.";
+            default ->
+                "Store the id of each record in the same database transaction as its changes, and skip a record whose id is stored.";
+        };
+    }
+
+    private List<String> idOf(Change change) {
+        return List.of(
+                delivery.groupId(),
+                delivery.partition().topic(),
+                change.place(),
+                change.kind().name());
+    }
+
+    /** Waits, and returns the changes since the last call by their places. */
+    private Map<String, Change> changesAfter(long waitMs) {
+        Wait.upTo(Math.max(1, waitMs), "effects").every(Duration.ofMillis(100)).until(() -> false);
+        Map<String, Change> changes = new LinkedHashMap<>();
+        databases.changes().forEach(change -> changes.put(change.place(), change));
+        Account account = ClusterAccount.of(cluster);
+        lastWrites = FirstDelivery.readableSince(lastLook, account);
+        lastWrites.stream()
+                .collect(Collectors.groupingBy(write -> write.partition().topic(), TreeMap::new, Collectors.toList()))
+                .forEach((topic, writes) -> changes.put(placeOf(topic), changeOf(topic, writes)));
+        lastLook = account.now();
+        return changes;
+    }
+
+    private Change changeOf(String topic, List<Write> writes) {
+        int records =
+                writes.stream().mapToInt(write -> write.batch().recordCount()).sum();
+        return new Change(
+                Kind.DUPLICATE,
+                placeOf(topic),
+                "wrote " + (records == 1 ? "another record" : records + " more records") + " to " + topic,
+                HabitControl.isCompacted(cluster, writes.get(0).brokerId(), topic)
+                        ? "the topic is compacted"
+                        : Names.doubtAbout(topic));
+    }
+}

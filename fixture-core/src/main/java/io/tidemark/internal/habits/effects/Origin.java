@@ -1,0 +1,21 @@
+package io.tidemark.internal.habits.effects;
+
+import io.tidemark.internal.habits.effects.Application.Role;
+
+/**
+ * Where a client comes from.
+ *
+ * @param place what follows "the producer" in a sentence, for example {@code created in shop.Audit.open}; empty if unknown
+ */
+public record Origin(Role role, String place) {
+    static final Origin UNKNOWN = new Origin(Role.UNKNOWN, "");
+
+    /** Returns a name such as {@code shop.Billing.onOrder}, without the parts that a compiler or the JVM has generated. */
+    public static String nameOf(Class<?> type, String method) {
+        String owner = type.getName().replaceFirst("\\$\\$.*", "").replace('$', '.');
+        if (method.isEmpty() || method.startsWith("<")) {
+            return owner;
+        }
+        return owner + "." + method.replaceFirst("^lambda\\$(.+)\\$\\d+$", "$1");
+    }
+}

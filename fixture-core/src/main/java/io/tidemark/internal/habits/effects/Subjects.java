@@ -1,0 +1,66 @@
+package io.tidemark.internal.habits.effects;
+
+import io.tidemark.Cluster;
+import io.tidemark.HabitControl;
+import io.tidemark.internal.habits.effects.Application.Role;
+import io.tidemark.internal.support.names.FixtureClients;
+import java.util.regex.Pattern;
+
+/**
+ * Names the listener or the producer that a finding is about. The name is the same in all tests and on all clusters, so that a
+ * report can show each of them once. Thread-safe.
+ */
+public final class Subjects {
+    private static final Pattern GENERATED =
+            Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}|[0-9a-f]{8,}");
+
+    private final JudgedCluster shared;
+    private final ClientOrigins origins;
+
+    private Subjects(Cluster cluster, JudgedCluster shared) {
+        this.shared = shared;
+        this.origins = ClientOrigins.during(cluster);
+    }
+
+    /** The first call for a cluster begins to note where clients are created, so it should come before they are. */
+    public static Subjects of(Cluster cluster) {
+        JudgedCluster shared = JudgedCluster.of(cluster);
+        return HabitControl.attached(cluster, Subjects.class, () -> new Subjects(cluster, shared));
+    }
+
+    /** Returns for example {@code The listener shop.Billing.onOrder}. */
+    public String consumer(String clientId, String groupId, String topic) {
+        return shared.application
+                .listenerOf(clientId)
+                .map(name -> "The listener " + name)
+                .orElseGet(() -> {
+                    // Each test may create the consumer of the same listener in another method.
+                    Origin origin = origins.of(clientId);
+                    String place = origin.role() == Role.APPLICATION ? origin.place() : "";
+                    return "The consumer" + (topic.isEmpty() ? "" : " of " + stable(topic)) + " in group ["
+                            + stable(groupId) + "]" + (place.isEmpty() ? "" : ", " + place);
+                });
+    }
+
+    /** Returns for example {@code The producer created in shop.Audit.open}. */
+    public String producer(String clientId) {
+        Origin origin = originOfProducer(clientId);
+        return (origin.role() == Role.TEST ? "The test's producer " : "The producer ")
+                + (origin.place().isEmpty()
+                        ? "[" + stable(clientId).replaceFirst("-\\d+$", "-*") + "]"
+                        : origin.place());
+    }
+
+    /** A framework is asked first: it may create the application's producer only when the test sends the first record. */
+    Origin originOfProducer(String clientId) {
+        if (FixtureClients.includes(clientId)) {
+            return new Origin(Role.TEST, "");
+        }
+        return shared.application.producerOf(clientId).orElseGet(() -> origins.of(clientId));
+    }
+
+    /** Replaces what a test generates anew each time, such as a UUID, with an asterisk. */
+    public static String stable(String name) {
+        return GENERATED.matcher(name).replaceAll("*");
+    }
+}

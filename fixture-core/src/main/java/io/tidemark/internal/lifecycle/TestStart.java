@@ -1,0 +1,123 @@
+package io.tidemark.internal.lifecycle;
+
+import io.tidemark.backend.Capability;
+import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.internal.nodes.control.ClusterControl;
+import io.tidemark.internal.nodes.journal.LogEnds;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaRecord;
+import java.util.List;
+import java.util.function.Predicate;
+
+/** Knows which records a cluster had when a test began. Thread-safe. */
+public sealed interface TestStart extends AutoCloseable {
+    /**
+     * Notes where each log ends now. Nodes in this JVM have reported that already, so it usually takes no request.
+     * Other nodes are asked once. It never throws, because most tests do not use the result.
+     */
+    static TestStart of(RunningCluster cluster) {
+        ClusterControl control = cluster.control();
+        if (!control.capabilities().contains(Capability.MANAGE)) {
+            return new Unsupported(control.name());
+        }
+        LogEnds ends = control.journal().logEnds();
+        try {
+            // Only Tidemark's own nodes can advance their clocks, and only they report their replicas.
+            if (!control.capabilities().contains(Capability.ADVANCE_CLOCK)) {
+                return new Asked(cluster.view().partitions());
+            }
+            if (!control.runsInThisJvm() || ends.takeEarlyAnswer()) {
+                // A node answers after it has sent its earlier reports.
+                cluster.view();
+            }
+            return new Reported(ends.mark());
+        } catch (RuntimeException e) {
+            return new Failed(e);
+        }
+    }
+
+    /**
+     * Returns the condition that a record of a partition was appended after the test began.
+     *
+     * @param partition the current state of the partition
+     * @throws IllegalStateException if that is not known for this partition
+     */
+    Predicate<ReplicaRecord> isLaterIn(PartitionState partition);
+
+    /** Throws an exception if the start is not known for any partition. */
+    default void requireKnown() {}
+
+    @Override
+    default void close() {}
+
+    /** The leaders have reported their log end offsets. */
+    record Reported(LogEnds.Mark mark) implements TestStart {
+        @Override
+        public Predicate<ReplicaRecord> isLaterIn(PartitionState partition) {
+            long firstOffset = mark.firstOffset(new TopicPartition(partition.topic(), partition.partition()));
+            return record -> record.offset() >= firstOffset;
+        }
+
+        @Override
+        public void close() {
+            mark.close();
+        }
+    }
+
+    /** The nodes were asked for the state of all partitions. */
+    record Asked(List<PartitionState> partitions) implements TestStart {
+        @Override
+        public Predicate<ReplicaRecord> isLaterIn(PartitionState partition) {
+            for (PartitionState then : partitions) {
+                if (then.topicId().equals(partition.topicId()) && then.partition() == partition.partition()) {
+                    long firstOffset = then.logEndOffset(then.leader().orElse(-1))
+                            .orElseThrow(() -> new IllegalStateException(then.name() + " had no leader when the test"
+                                    + " began, so its new records cannot be told from its old ones"));
+                    // After a truncation, a new leader gives new records the offsets of the lost ones.
+                    return record -> record.offset() >= firstOffset || record.leaderEpoch() > then.leaderEpoch();
+                }
+            }
+            return record -> true;
+        }
+    }
+
+    /** Asking a cluster that others use for all its partitions before each test would disturb it, and take too long. */
+    record Unsupported(String backend) implements TestStart {
+        @Override
+        public Predicate<ReplicaRecord> isLaterIn(PartitionState partition) {
+            throw refusal();
+        }
+
+        @Override
+        public void requireKnown() {
+            throw refusal();
+        }
+
+        private RuntimeException refusal() {
+            return new UnsupportedByBackendException(
+                    backend,
+                    "Cannot use sinceTestBegan(): the " + backend + " backend does not know which records were there"
+                            + " when the test began. Give the test a topic of its own with a @Topic parameter, or select"
+                            + " its records with withHeader(name, value)");
+        }
+    }
+
+    /** The nodes could not be asked. */
+    record Failed(RuntimeException cause) implements TestStart {
+        @Override
+        public Predicate<ReplicaRecord> isLaterIn(PartitionState partition) {
+            throw failure();
+        }
+
+        @Override
+        public void requireKnown() {
+            throw failure();
+        }
+
+        private RuntimeException failure() {
+            return new IllegalStateException(
+                    "Cannot use sinceTestBegan(): the cluster could not be read when the test began: " + cause, cause);
+        }
+    }
+}

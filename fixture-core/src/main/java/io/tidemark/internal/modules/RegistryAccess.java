@@ -1,0 +1,47 @@
+package io.tidemark.internal.modules;
+
+import io.tidemark.Cluster;
+import io.tidemark.HabitControl;
+import io.tidemark.state.ReplicaRecord;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets assertions use the schema registry of a cluster without meeting its faults. Thread-safe.
+ *
+ * <pre>{@code
+ * Map<String, String> config = RegistryAccess.of(cluster).registry().map(Registry::readerConfig).orElse(Map.of());
+ * }</pre>
+ */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
+public final class RegistryAccess {
+    private volatile @Nullable Registry registry;
+
+    /** The part that the module of the registry implements. */
+    public interface Registry {
+        /** Returns the record with JSON that shows what its logical types and default values mean. */
+        ReplicaRecord interpret(String topic, ReplicaRecord record);
+
+        /** Returns JSON that shows what the logical types and default values of a key or value mean; empty if it is not decoded. */
+        default Optional<String> interpret(String topic, ReplicaRecord record, boolean isKey) {
+            ReplicaRecord meant = interpret(topic, record);
+            return Optional.ofNullable(isKey ? meant.keyText() : meant.valueText());
+        }
+
+        /** Returns the addresses for a deserializer, at which no fault applies. */
+        Map<String, String> readerConfig();
+    }
+
+    public static RegistryAccess of(Cluster cluster) {
+        return HabitControl.attached(cluster, RegistryAccess.class, RegistryAccess::new);
+    }
+
+    public void offer(Registry started) {
+        registry = started;
+    }
+
+    public Optional<Registry> registry() {
+        return Optional.ofNullable(registry);
+    }
+}

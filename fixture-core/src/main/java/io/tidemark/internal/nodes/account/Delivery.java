@@ -1,0 +1,20 @@
+package io.tidemark.internal.nodes.account;
+
+import io.tidemark.broker.types.TopicPartition;
+
+/**
+ * An answer with records to a consumer. The consumer may not have passed them on to its application.
+ *
+ * @param groupId empty for none
+ * @param endOffset exclusive; until the next fetch shows it, the end of what the consumer could read
+ */
+public record Delivery(
+        When when, String clientId, String groupId, TopicPartition partition, long fromOffset, long endOffset) {
+    public boolean covers(long offset) {
+        return offset >= fromOffset && offset < endOffset;
+    }
+
+    Delivery endingAt(long offset) {
+        return new Delivery(when, clientId, groupId, partition, fromOffset, offset);
+    }
+}

@@ -1,0 +1,63 @@
+package io.tidemark.internal.nodes.account;
+
+import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.broker.types.Uuid;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Keeps which log a client has fetched under the name of a partition, and when. An offset names another record after the topic
+ * was created again, or after a new leader has truncated the log. Not thread-safe.
+ */
+final class FetchedLogs {
+    private static final int MAX_ENTRIES = 5_000;
+    private static final int MAX_PER_PARTITION = 100;
+
+    private final Newest<TopicPartition, List<Log>> logs = new Newest<>(MAX_ENTRIES, List::size);
+    private final Newest<TopicPartition, When> lastEmpty = new Newest<>(MAX_ENTRIES);
+
+    /** An older client sends {@link Uuid#ZERO} for the topic, and some clients send -1 for the epoch. */
+    private record Log(When since, Uuid topicId, int leaderEpoch) {}
+
+    void onFetch(When when, TopicPartition partition, Uuid topicId, int leaderEpoch) {
+        List<Log> known = logs.get(partition);
+        Log last = known == null ? null : known.get(known.size() - 1);
+        if (last == null || last.leaderEpoch() != leaderEpoch || !last.topicId().equals(topicId)) {
+            List<Log> all = new ArrayList<>(known == null ? List.of() : known);
+            all.add(new Log(when, topicId, leaderEpoch));
+            logs.put(partition, List.copyOf(all.subList(Math.max(0, all.size() - MAX_PER_PARTITION), all.size())));
+        }
+    }
+
+    void onEmptyLog(When when, TopicPartition partition) {
+        if (logs.get(partition) != null) {
+            lastEmpty.put(partition, when);
+        }
+    }
+
+    int newestLeaderEpoch(When when, TopicPartition partition, String topicId) {
+        List<Log> known = logs.get(partition);
+        Log fetched = null;
+        for (Log log : known == null ? List.<Log>of() : known) {
+            if (!when.isBefore(log.since())) {
+                fetched = log;
+            }
+        }
+        if (fetched == null) {
+            return Integer.MAX_VALUE;
+        }
+        When emptied = lastEmpty.get(partition);
+        boolean isOtherTopic = fetched.topicId().equals(Uuid.ZERO)
+                ? emptied != null && when.isBefore(emptied)
+                : !fetched.topicId().toString().equals(topicId);
+        if (isOtherTopic) {
+            return -1;
+        }
+        return fetched.leaderEpoch() < 0 ? Integer.MAX_VALUE : fetched.leaderEpoch();
+    }
+
+    void copyTo(FetchedLogs copy) {
+        logs.toMap().forEach(copy.logs::put);
+        lastEmpty.toMap().forEach(copy.lastEmpty::put);
+    }
+}

@@ -1,0 +1,33 @@
+package io.tidemark.internal.nodes.account;
+
+import java.util.List;
+
+/** What an assertion of Tidemark has found to be wrong. Findings use it instead of the assertion's message. */
+public sealed interface Mismatch {
+    /** Returns the topic that was checked; empty for an assertion on a group, a transaction or the cluster. */
+    String topic();
+
+    /** The topic has another number of records. */
+    record Count(String topic, long expected, long actual) implements Mismatch {}
+
+    /**
+     * The topic has other values. If both lists are empty, they have another order or other keys.
+     *
+     * @param actual the number of records that were compared
+     */
+    record Values(String topic, long actual, List<String> missing, List<String> unexpected) implements Mismatch {}
+
+    /**
+     * The records do not pass assertions that the test has given as a lambda.
+     *
+     * @param actual the number of records that were checked
+     * @param ofList what the assertions on the whole list have thrown
+     */
+    record Rejected(String topic, long actual, Throwable ofList) implements Mismatch {}
+
+    /** Something has not come: the topic, a record that passes, or the end of the application's work. */
+    record Absent(String topic) implements Mismatch {}
+
+    /** Any other state differs, for example an offset, a leader or the members of a group. */
+    record State(String topic) implements Mismatch {}
+}

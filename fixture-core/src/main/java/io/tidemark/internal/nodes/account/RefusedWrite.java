@@ -1,0 +1,94 @@
+package io.tidemark.internal.nodes.account;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** A write that has got a retriable error, and whose producer is not idempotent. An idempotent producer always retries. */
+public record RefusedWrite(Write write, Account account) {
+    /** Three times the default of {@code retry.backoff.max.ms}. */
+    public static final long RETRY_MS = 3_000;
+
+    /** Returns the first such write of each client to each topic since a moment. */
+    public static List<RefusedWrite> since(When start, Account account) {
+        Set<List<Object>> seen = new HashSet<>();
+        return account.writes().stream()
+                .filter(write -> start.isBefore(write.when())
+                        && write.error() != null
+                        && write.error().isRetriable()
+                        && !write.batch().hasProducerId())
+                .filter(write ->
+                        seen.add(List.of(write.clientId(), write.partition().topic())))
+                .map(write -> new RefusedWrite(write, account))
+                .toList();
+    }
+
+    /** Returns true if the producer has sent the same batch again, whatever the answer was. */
+    public boolean isRetried() {
+        return laterWritesToTopic().anyMatch(this::isSameBatch);
+    }
+
+    /** Returns true if the topic has acknowledged a later write of the first record, by the producer or its application. */
+    public boolean isSentAgain() {
+        return laterWritesToTopic().filter(Write::isAcknowledged).anyMatch(this::hasFirstRecord);
+    }
+
+    /**
+     * Returns a later write to another topic that may be a dead letter or a retry of this one: it has the same value, names this topic
+     * in a header, or cannot be read. An application that always writes to both topics looks the same.
+     */
+    public Optional<Write> possibleDeadLetter() {
+        return laterWrites()
+                .filter(later -> later.isAcknowledged() && !isToTopic(later))
+                .filter(later -> hasFirstRecord(later)
+                        || namesTopic(later)
+                        || later.records().isEmpty())
+                .findFirst();
+    }
+
+    private boolean isSameBatch(Write later) {
+        return later.batch().crc() == write.batch().crc();
+    }
+
+    private boolean hasFirstRecord(Write later) {
+        return isSameBatch(later)
+                || write.records().stream().limit(1).anyMatch(first -> later.records().stream()
+                        .anyMatch(record -> Arrays.equals(record.value(), first.value())));
+    }
+
+    private boolean namesTopic(Write later) {
+        byte[] topic = write.partition().topic().getBytes(StandardCharsets.UTF_8);
+        return later.records().stream()
+                .flatMap(record -> record.headers().stream())
+                .anyMatch(header -> Arrays.equals(header.value(), topic));
+    }
+
+    /** Returns true if it was not sent again, and a producer may still be waiting to retry it. */
+    public boolean awaitsRetry() {
+        return write.when().msUntil(account.now()) < RETRY_MS && !isSentAgain();
+    }
+
+    /** Returns the deliveries to groups between a moment and this write. Any of them may have caused it. */
+    public Stream<Delivery> inputSince(When start) {
+        return account.deliveries().stream()
+                .filter(delivery -> !delivery.groupId().isEmpty()
+                        && start.isBefore(delivery.when())
+                        && delivery.when().isBefore(write.when()));
+    }
+
+    public Stream<Write> laterWritesToTopic() {
+        return laterWrites().filter(this::isToTopic);
+    }
+
+    private boolean isToTopic(Write other) {
+        return other.partition().topic().equals(write.partition().topic());
+    }
+
+    private Stream<Write> laterWrites() {
+        return account.writes().stream().filter(later -> write.when().isBefore(later.when()));
+    }
+}

@@ -1,0 +1,267 @@
+package io.tidemark.internal.nodes.node;
+
+import io.tidemark.broker.faults.control.MetadataReport;
+import io.tidemark.broker.faults.control.MetadataReport.Partition;
+import io.tidemark.broker.faults.control.MetadataReport.Topic;
+import io.tidemark.broker.faults.control.NodeReport;
+import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.broker.types.ReplicaSnapshot;
+import io.tidemark.internal.support.names.KnownNames;
+import io.tidemark.internal.support.waiting.Wait;
+import io.tidemark.state.ClusterState;
+import io.tidemark.state.NodeState;
+import io.tidemark.state.NodeStatus;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaState;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A view of the whole cluster, composed of snapshots that the nodes take at different moments. The newest metadata of
+ * any node is taken as the decisions of the controller.
+ *
+ * @param states the state of each node, by id
+ * @param snapshots the snapshots of the nodes that answered, by id
+ * @param failures why other nodes could not answer, by id
+ * @param brokerConfig the configs given for all brokers
+ * @param seed the cluster's seed
+ */
+public record ClusterView(
+        SortedMap<Integer, NodeState> states,
+        SortedMap<Integer, NodeReport> snapshots,
+        SortedMap<Integer, String> failures,
+        Map<String, String> brokerConfig,
+        long seed) {
+    private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
+    private static final long ANSWER_TIMEOUT_MS = 5_000;
+
+    /** Requests a snapshot from all nodes in parallel and waits for those that can answer. */
+    public static ClusterView of(Collection<Node> nodes, Map<String, String> brokerConfig, long seed) {
+        Map<Node, CompletableFuture<NodeReport>> asked = new LinkedHashMap<>();
+        SortedMap<Integer, NodeState> states = new TreeMap<>();
+        for (Node node : nodes) {
+            states.put(node.id(), node.state());
+            CompletableFuture<NodeReport> answer = node.beginSnapshot();
+            if (answer != null) {
+                asked.put(node, answer);
+            }
+        }
+        SortedMap<Integer, NodeReport> snapshots = new TreeMap<>();
+        SortedMap<Integer, String> failures = new TreeMap<>();
+        asked.forEach((node, answer) -> {
+            NodeReport snapshot = answerOf(node, answer, failures);
+            if (snapshot != null) {
+                snapshots.put(node.id(), snapshot);
+            }
+        });
+        return new ClusterView(states, snapshots, failures, brokerConfig, seed);
+    }
+
+    private static @Nullable NodeReport answerOf(
+            Node node, CompletableFuture<NodeReport> answer, Map<Integer, String> failures) {
+        // A node that another thread has paused after the request will not answer.
+        Wait.upTo(ANSWER_TIMEOUT_MS, "the state of a node").untilDone(answer, () -> node.state() == NodeState.PAUSED);
+        try {
+            return answer.isDone() ? answer.join() : null;
+        } catch (CompletionException e) {
+            // Usually the node was killed after the request.
+            failures.put(node.id(), String.valueOf(e.getCause()));
+            return null;
+        }
+    }
+
+    /** Describes a node that did not answer, for the message of an error. */
+    public String unanswered(int nodeId) {
+        NodeState state = states.get(nodeId);
+        String failure = state == NodeState.RUNNING ? failures.get(nodeId) : null;
+        return "does not answer; it is " + state + (failure == null ? "" : " and has failed with " + failure);
+    }
+
+    /** Returns the newest metadata, or null if no node answered with any. A node that starts without a quorum has none. */
+    @Nullable
+    public MetadataReport metadata() {
+        MetadataReport newest = null;
+        for (NodeReport snapshot : snapshots.values()) {
+            if (newest == null || snapshot.metadata().lastOffset() > newest.lastOffset()) {
+                newest = snapshot.metadata();
+            }
+        }
+        return newest == null || (newest.lastOffset() < 0 && newest.brokers().isEmpty()) ? null : newest;
+    }
+
+    /**
+     * Returns the active controller. If several nodes consider themselves active, the one with the highest epoch
+     * counts.
+     */
+    public OptionalInt activeController() {
+        NodeReport newest = null;
+        for (NodeReport snapshot : snapshots.values()) {
+            if (snapshot.controllerEpoch() >= 0
+                    && (newest == null || snapshot.controllerEpoch() > newest.controllerEpoch())) {
+                newest = snapshot;
+            }
+        }
+        return newest == null ? OptionalInt.empty() : OptionalInt.of(newest.nodeId());
+    }
+
+    public boolean hasTopic(String topic) {
+        MetadataReport metadata = metadata();
+        return metadata != null && metadata.topic(topic) != null;
+    }
+
+    public PartitionState partition(String topic, int partition) {
+        MetadataReport metadata = requiredMetadata();
+        Topic image = metadata.topic(topic);
+        if (image == null) {
+            throw new IllegalArgumentException(
+                    "Topic [" + topic + "] does not exist. " + new KnownNames("topics", topics()).insteadOf(topic));
+        }
+        PartitionState state = partitionOrNull(metadata, topic, partition);
+        if (state == null) {
+            throw new IllegalArgumentException("Topic " + topic + " has no partition [" + partition + "]; it has 0 to "
+                    + (image.partitions().size() - 1));
+        }
+        return state;
+    }
+
+    /** Returns the partition, or null if it does not exist. */
+    @Nullable
+    public PartitionState partitionOrNull(String topic, int partition) {
+        return partitionOrNull(requiredMetadata(), topic, partition);
+    }
+
+    /** Returns the names of all topics, including internal ones. */
+    public SortedSet<String> allTopics() {
+        MetadataReport metadata = metadata();
+        return metadata == null
+                ? new TreeSet<>()
+                : new TreeSet<>(metadata.topics().keySet());
+    }
+
+    /** Returns the names of all topics except internal ones, in alphabetical order. */
+    public List<String> topics() {
+        return requiredMetadata().topics().keySet().stream()
+                .filter(name -> !InternalTopics.contains(name) && !name.equals(InternalTopics.REMOTE_LOG_METADATA))
+                .sorted()
+                .toList();
+    }
+
+    /** Returns true if the newest metadata is newer than the given offset and does not contain the topic. */
+    public boolean isDeletedSince(long metadataOffset, String topic) {
+        MetadataReport metadata = metadata();
+        return metadata != null && metadata.lastOffset() > metadataOffset && metadata.topic(topic) == null;
+    }
+
+    public List<PartitionState> partitions() {
+        List<PartitionState> all = new ArrayList<>();
+        MetadataReport metadata = metadata();
+        if (metadata != null) {
+            for (Topic topic : metadata.topics().values()) {
+                topic.partitions()
+                        .forEach((number, registration) -> all.add(state(metadata, topic, number, registration)));
+            }
+        }
+        return all;
+    }
+
+    /** Returns the state of the whole cluster. */
+    public ClusterState toState(String clusterId) {
+        return new ClusterState(
+                clusterId, states.keySet().stream().map(this::node).toList(), activeController(), partitions(), seed);
+    }
+
+    /** Returns the state of a node. */
+    public NodeStatus node(int nodeId) {
+        NodeState state = states.getOrDefault(nodeId, NodeState.STOPPED);
+        NodeReport snapshot = snapshots.get(nodeId);
+        if (snapshot == null) {
+            return new NodeStatus(nodeId, state, OptionalLong.empty(), OptionalInt.empty(), List.of(), List.of());
+        }
+        return new NodeStatus(
+                nodeId,
+                state,
+                OptionalLong.of(snapshot.metadata().lastOffset()),
+                snapshot.controllerEpoch() < 0 ? OptionalInt.empty() : OptionalInt.of(snapshot.controllerEpoch()),
+                partitionNames(snapshot, true),
+                partitionNames(snapshot, false));
+    }
+
+    private static List<String> partitionNames(NodeReport snapshot, boolean leader) {
+        return snapshot.partitions().values().stream()
+                .filter(partition -> partition.isLeader() == leader)
+                .map(ReplicaSnapshot::topicPartition)
+                .map(Object::toString)
+                .toList();
+    }
+
+    /**
+     * Returns true if the elected leader acts as such. For the internal topics it must also have loaded what it
+     * coordinates, so that clients get an answer.
+     */
+    public boolean hasLeaderInOffice(String topic, int partition) {
+        PartitionState state = partition(topic, partition);
+        if (state.leader().isEmpty() || state.highWatermark().isEmpty()) {
+            return false;
+        }
+        NodeReport leader = snapshots.get(state.leader().getAsInt());
+        ReplicaSnapshot replica = leader == null ? null : leader.partition(topic, partition);
+        return replica != null && !replica.loading();
+    }
+
+    private MetadataReport requiredMetadata() {
+        MetadataReport metadata = metadata();
+        if (metadata == null) {
+            throw new IllegalStateException(
+                    "No node of the cluster answers: " + states + "; restart or resume one of them");
+        }
+        return metadata;
+    }
+
+    private @Nullable PartitionState partitionOrNull(MetadataReport metadata, String topic, int partition) {
+        Topic image = metadata.topic(topic);
+        Partition registration = image == null ? null : image.partition(partition);
+        return image == null || registration == null ? null : state(metadata, image, partition, registration);
+    }
+
+    private PartitionState state(MetadataReport metadata, Topic topic, int partition, Partition registration) {
+        List<ReplicaState> replicas = new ArrayList<>();
+        for (int brokerId : registration.replicas()) {
+            replicas.add(new ReplicaState(
+                    brokerId,
+                    states.getOrDefault(brokerId, NodeState.STOPPED),
+                    log(topic, partition, snapshots.get(brokerId))));
+        }
+        String unclean = metadata.configsOfTopic(topic.name())
+                .getOrDefault(UNCLEAN_ELECTION, brokerConfig.getOrDefault(UNCLEAN_ELECTION, "false"));
+        return new PartitionState(
+                topic.name(),
+                partition,
+                topic.id().toString(),
+                registration.hasLeader() ? OptionalInt.of(registration.leader()) : OptionalInt.empty(),
+                registration.leaderEpoch(),
+                registration.partitionEpoch(),
+                registration.isr(),
+                registration.elr(),
+                replicas,
+                Boolean.parseBoolean(unclean),
+                metadata.lastOffset(),
+                seed);
+    }
+
+    private static @Nullable ReplicaSnapshot log(Topic topic, int partition, @Nullable NodeReport snapshot) {
+        ReplicaSnapshot replica = snapshot == null ? null : snapshot.partition(topic.name(), partition);
+        return replica == null || !replica.topicId().equals(topic.id()) ? null : replica;
+    }
+}

@@ -1,0 +1,15 @@
+package io.tidemark.internal.observe.inspection;
+
+import io.tidemark.state.GroupState;
+import io.tidemark.state.GroupState.Epochs;
+import io.tidemark.state.GroupState.Member;
+import java.util.List;
+import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a group's state that its coordinator describes with an API of the group's own type. */
+record GroupDescription(String type, @Nullable Epochs epochs, String state, String protocol, List<Member> members) {
+    GroupState with(String groupId, int coordinatorId, SortedMap<String, Long> committed) {
+        return new GroupState(groupId, coordinatorId, type, epochs, state, protocol, members, committed);
+    }
+}

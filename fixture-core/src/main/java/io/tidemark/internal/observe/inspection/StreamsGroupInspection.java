@@ -1,0 +1,100 @@
+package io.tidemark.internal.observe.inspection;
+
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.StreamsGroupDescribeRequest;
+import io.tidemark.broker.protocol.message.StreamsGroupDescribeResponse;
+import io.tidemark.broker.protocol.message.StreamsGroupDescribeResponse.DescribedGroup;
+import io.tidemark.broker.protocol.message.StreamsGroupDescribeResponse.TaskIds;
+import io.tidemark.broker.protocol.message.StreamsGroupDescribeResponse.TopicInfo;
+import io.tidemark.broker.protocol.message.StreamsGroupDescribeResponse.Topology;
+import io.tidemark.internal.nodes.node.Node;
+import io.tidemark.state.GroupState;
+import io.tidemark.state.GroupState.Epochs;
+import io.tidemark.state.GroupState.Member;
+import io.tidemark.state.StreamsGroupState;
+import io.tidemark.state.StreamsGroupState.MemberTasks;
+import io.tidemark.state.StreamsGroupState.Subtopology;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the state of streams groups (KIP-1071) from their coordinators. */
+public final class StreamsGroupInspection {
+    private static final long TIMEOUT_MS = 10_000;
+
+    private StreamsGroupInspection() {}
+
+    private static Optional<DescribedGroup> ask(Node broker, String groupId) {
+        if (!CoordinatorRequests.serves(broker, ApiKey.STREAMS_GROUP_DESCRIBE, TIMEOUT_MS)) {
+            return Optional.empty();
+        }
+        StreamsGroupDescribeResponse response = CoordinatorRequests.ask(
+                broker,
+                new StreamsGroupDescribeRequest().setGroupIds(List.of(groupId)),
+                StreamsGroupDescribeResponse.class,
+                TIMEOUT_MS);
+        return response == null
+                ? Optional.empty()
+                : response.groups().stream()
+                        .filter(group -> group.errorCode() == ErrorCode.NONE.code())
+                        .findFirst();
+    }
+
+    static Optional<GroupDescription> describe(Node broker, String groupId) {
+        return ask(broker, groupId)
+                .map(group -> new GroupDescription(
+                        GroupState.STREAMS,
+                        new Epochs(group.groupEpoch(), group.assignmentEpoch()),
+                        group.groupState(),
+                        Objects.requireNonNullElse(group.assignorName(), ""),
+                        group.members().stream()
+                                .map(member -> new Member(
+                                        member.memberId(),
+                                        member.clientId(),
+                                        member.memberEpoch(),
+                                        names(member.assignment().activeTasks()),
+                                        names(member.targetAssignment().activeTasks())))
+                                .toList()));
+    }
+
+    /** Returns the topology of a group and the tasks of its members; empty if the coordinator does not know the group. */
+    public static Optional<StreamsGroupState> state(Node coordinator, String groupId) {
+        return ask(coordinator, groupId)
+                .map(group -> new StreamsGroupState(
+                        group.topology() == null ? -1 : group.topology().epoch(),
+                        subtopologies(group.topology()),
+                        group.members().stream()
+                                .map(member -> new MemberTasks(
+                                        member.clientId(),
+                                        names(member.assignment().activeTasks()),
+                                        names(member.assignment().standbyTasks()),
+                                        names(member.assignment().warmupTasks())))
+                                .toList()));
+    }
+
+    private static List<Subtopology> subtopologies(@Nullable Topology topology) {
+        if (topology == null || topology.subtopologies() == null) {
+            return List.of();
+        }
+        return topology.subtopologies().stream()
+                .map(part -> new Subtopology(
+                        part.subtopologyId(),
+                        part.sourceTopics(),
+                        part.repartitionSourceTopics().stream()
+                                .map(TopicInfo::name)
+                                .toList(),
+                        part.stateChangelogTopics().stream()
+                                .map(TopicInfo::name)
+                                .toList()))
+                .toList();
+    }
+
+    private static List<String> names(List<TaskIds> tasks) {
+        return tasks.stream()
+                .flatMap(task -> task.partitions().stream().map(partition -> task.subtopologyId() + "_" + partition))
+                .sorted()
+                .toList();
+    }
+}

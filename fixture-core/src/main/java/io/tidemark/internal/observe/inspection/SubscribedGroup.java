@@ -1,0 +1,24 @@
+package io.tidemark.internal.observe.inspection;
+
+import io.tidemark.state.GroupState;
+import java.util.Collections;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A group and the topics that its members have subscribed to. A topic that was created after the last rebalance is not
+ * assigned to a member yet.
+ *
+ * @param state the state of the group
+ * @param topics the names of the topics, without those that a member selects by a regular expression on the coordinator
+ * @param subscribes false if its consumers have only assigned partitions to themselves, or if its members are no consumers
+ */
+public record SubscribedGroup(GroupState state, Set<String> topics, boolean subscribes) {
+    public SubscribedGroup {
+        topics = Collections.unmodifiableSortedSet(new TreeSet<>(topics));
+    }
+
+    public SubscribedGroup with(Set<String> otherTopics) {
+        return new SubscribedGroup(state, otherTopics, subscribes);
+    }
+}

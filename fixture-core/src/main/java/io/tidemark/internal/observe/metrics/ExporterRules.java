@@ -1,0 +1,60 @@
+package io.tidemark.internal.observe.metrics;
+
+import io.tidemark.broker.types.Metric;
+import io.tidemark.state.MetricSample;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Names Kafka's beans as the example rules of the Prometheus JMX exporter for Kafka do.
+ *
+ * <pre>
+ *   kafka.server:type=ReplicaManager,name=LeaderCount             Value           kafka_server_replicamanager_leadercount
+ *   kafka.server:type=BrokerTopicMetrics,name=BytesInPerSec       Count           kafka_server_brokertopicmetrics_bytesin_total
+ *   kafka.network:type=RequestMetrics,name=TotalTimeMs,request=*  Count           kafka_network_requestmetrics_totaltimems_count
+ *                                                                 99thPercentile  kafka_network_requestmetrics_totaltimems{quantile="0.99"}
+ * </pre>
+ */
+final class ExporterRules {
+    private static final String DOMAIN = "kafka.";
+    private static final String PER_SECOND = "PerSec";
+    private static final String PERCENTILE = "thPercentile";
+
+    private ExporterRules() {}
+
+    /** Returns the samples of a metric. The rules skip the other attributes, such as the mean. */
+    static List<MetricSample> samples(Metric metric, String instance) {
+        List<MetricSample> samples = new ArrayList<>();
+        SortedMap<String, String> labels = new TreeMap<>(metric.tags());
+        labels.put("instance", instance);
+        boolean isRate = metric.name().endsWith(PER_SECOND);
+        String name = nameOf(
+                metric,
+                isRate ? metric.name().substring(0, metric.name().length() - PER_SECOND.length()) : metric.name());
+        metric.values().forEach((attribute, value) -> {
+            if (attribute.equals(Metric.VALUE)) {
+                samples.add(new MetricSample(name, labels, value));
+            } else if (attribute.equals(Metric.COUNT)) {
+                samples.add(new MetricSample(name + (isRate ? "_total" : "_count"), labels, value));
+            } else if (attribute.endsWith(PERCENTILE)) {
+                SortedMap<String, String> ofQuantile = new TreeMap<>(labels);
+                ofQuantile.put("quantile", "0." + attribute.substring(0, attribute.length() - PERCENTILE.length()));
+                samples.add(new MetricSample(name, ofQuantile, value));
+            }
+        });
+        return samples;
+    }
+
+    /** Returns whether any sample of a metric is served. */
+    static boolean isServed(Metric metric) {
+        return samples(metric, "").stream().anyMatch(sample -> ServedMetric.isServed(sample.name()));
+    }
+
+    private static String nameOf(Metric metric, String name) {
+        return ("kafka_" + metric.domain().substring(DOMAIN.length()) + "_" + metric.type() + "_" + name)
+                .toLowerCase(Locale.ROOT);
+    }
+}

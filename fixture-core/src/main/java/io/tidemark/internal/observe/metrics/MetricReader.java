@@ -1,0 +1,88 @@
+package io.tidemark.internal.observe.metrics;
+
+import io.tidemark.broker.faults.control.BrokerCommand.ReadMetrics;
+import io.tidemark.broker.types.Metric;
+import io.tidemark.internal.nodes.node.ClusterNodes;
+import io.tidemark.internal.nodes.node.ClusterView;
+import io.tidemark.internal.nodes.node.Node;
+import io.tidemark.internal.observe.inspection.CoordinatorRequests;
+import io.tidemark.internal.observe.inspection.GroupInspection;
+import io.tidemark.state.GroupState;
+import io.tidemark.state.MetricSample;
+import io.tidemark.state.NodeState;
+import io.tidemark.state.PartitionState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reads the current metrics of a cluster. A node that does not run has none except {@code up}. Thread-safe. */
+public final class MetricReader {
+    private static final String UP = ServedMetric.UP.metricName();
+    private static final String LAG = ServedMetric.CONSUMER_GROUP_LAG.metricName();
+
+    private final ClusterNodes nodes;
+
+    public MetricReader(ClusterNodes nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Returns the metrics of a node under Kafka's names; empty if the node does not run. */
+    public List<Metric> ofNode(Node node) {
+        return CoordinatorRequests.command(node, new ReadMetrics(), nodes.timeoutMs())
+                .orElse(List.of());
+    }
+
+    /** Returns all samples. */
+    public List<MetricSample> all() {
+        return Stream.of(ofNodes(), ofGroups()).flatMap(List::stream).toList();
+    }
+
+    /** Returns the samples that a selector matches. Reads nothing else. */
+    public List<MetricSample> matching(MetricSelector selector) {
+        List<MetricSample> read = selector.name().equals(LAG) ? ofGroups() : ofNodes();
+        return read.stream().filter(selector::matches).toList();
+    }
+
+    private List<MetricSample> ofNodes() {
+        List<MetricSample> samples = new ArrayList<>();
+        for (Node node : nodes.all()) {
+            String instance = (node.isBroker() ? "broker-" : "controller-") + node.id();
+            double isUp = node.state() == NodeState.RUNNING ? 1 : 0;
+            samples.add(new MetricSample(UP, new TreeMap<>(Map.of("instance", instance)), isUp));
+            ofNode(node).stream()
+                    .flatMap(metric -> ExporterRules.samples(metric, instance).stream())
+                    .filter(sample -> ServedMetric.isServed(sample.name()))
+                    .forEach(samples::add);
+        }
+        return samples;
+    }
+
+    /**
+     * Returns the lag of all groups that have committed offsets. Like the usual exporters, it counts offsets, also those of
+     * transaction markers and of records that are deleted.
+     */
+    private List<MetricSample> ofGroups() {
+        List<MetricSample> samples = new ArrayList<>();
+        ClusterView view = nodes.view();
+        for (String groupId : GroupInspection.ids(nodes)) {
+            GroupInspection.of(nodes, groupId)
+                    .map(GroupState::committed)
+                    .ifPresent(committed -> committed.forEach((partition, offset) -> {
+                        int dash = partition.lastIndexOf('-');
+                        String topic = partition.substring(0, dash);
+                        String number = partition.substring(dash + 1);
+                        PartitionState state = view.partitionOrNull(topic, Integer.parseInt(number));
+                        if (state != null && state.highWatermark().isPresent()) {
+                            samples.add(new MetricSample(
+                                    LAG,
+                                    new TreeMap<>(
+                                            Map.of("consumergroup", groupId, "topic", topic, "partition", number)),
+                                    Math.max(0, state.highWatermark().getAsLong() - offset)));
+                        }
+                    }));
+        }
+        return samples;
+    }
+}

@@ -1,0 +1,31 @@
+package io.tidemark.internal.observe.quiet;
+
+import io.tidemark.internal.nodes.account.When;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaRecord;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * What a {@link ProcessingProof} is about. If no running test is known, everything counts as part of the test.
+ *
+ * @param inputs the topics whose records need a reader; the first is the one that the test writes to
+ * @param groups the only groups that count; empty if the test has named none
+ * @param output the topic that the assertion checks
+ * @param needsNewInput true if input from before the test proves nothing
+ * @param newRecords selects the records of a partition that were appended during the test
+ * @param extraWaits the times of the {@link ExtraWaits} for the same inputs and output
+ */
+public record ProofScope(
+        List<String> inputs,
+        List<String> groups,
+        String output,
+        boolean needsNewInput,
+        Predicate<When> isInTest,
+        Function<PartitionState, Predicate<ReplicaRecord>> newRecords,
+        List<Predicate<When>> extraWaits) {
+    boolean isOnlyOutput(String topic) {
+        return topic.equals(output) && !inputs.contains(topic);
+    }
+}

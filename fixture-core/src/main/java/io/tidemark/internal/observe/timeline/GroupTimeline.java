@@ -1,0 +1,158 @@
+package io.tidemark.internal.observe.timeline;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.tidemark.broker.coordinator.CoordinatorPartition;
+import io.tidemark.broker.protocol.MessageReader;
+import io.tidemark.broker.protocol.group.ConsumerGroupMetadataValue;
+import io.tidemark.broker.protocol.group.GroupMetadataKey;
+import io.tidemark.broker.protocol.group.GroupMetadataValue;
+import io.tidemark.broker.protocol.group.OffsetCommitKey;
+import io.tidemark.broker.protocol.group.OffsetCommitValue;
+import io.tidemark.broker.protocol.group.ShareGroupMetadataValue;
+import io.tidemark.broker.protocol.group.StreamsGroupMetadataValue;
+import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.nodes.node.ClusterNodes;
+import io.tidemark.internal.observe.inspection.PartitionInspection;
+import io.tidemark.state.OffsetCommit;
+import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaRecord;
+import io.tidemark.state.TimelineEvent;
+import io.tidemark.state.TimelineEvent.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the history of groups from the records of {@code __consumer_offsets}. */
+public final class GroupTimeline {
+    private static final short OFFSET_KEY = 1;
+    static final short GROUP_KEY = 2;
+    private static final short CONSUMER_GROUP_KEY = 3;
+    private static final short SHARE_GROUP_KEY = 11;
+    private static final short STREAMS_GROUP_KEY = 17;
+
+    private GroupTimeline() {}
+
+    /** Returns the last generation committed to the log; empty if the group has none or was deleted. */
+    public static OptionalInt generation(ClusterNodes nodes, String groupId) {
+        List<PartitionState> partitions = nodes.view().partitions().stream()
+                .filter(state -> state.topic().equals(InternalTopics.CONSUMER_OFFSETS))
+                .toList();
+        if (partitions.isEmpty()) {
+            return OptionalInt.empty();
+        }
+        PartitionInspection partition = new PartitionInspection(
+                nodes,
+                new TopicPartition(
+                        InternalTopics.CONSUMER_OFFSETS, CoordinatorPartition.of(groupId, partitions.size())));
+        OptionalInt last = OptionalInt.empty();
+        for (ReplicaRecord record : partition.committedRecords()) {
+            if (groupId.equals(groupOf(record.key()))) {
+                CoordinatorRecord coordinator = CoordinatorRecord.of(record);
+                last = coordinator == null ? OptionalInt.empty() : OptionalInt.of(generation(coordinator));
+            }
+        }
+        return last;
+    }
+
+    /** Returns the generation of a classic group, or the group epoch of another group. */
+    static int generation(CoordinatorRecord record) {
+        return switch (record.type()) {
+            case GROUP_KEY -> record.value(new GroupMetadataValue()).generation();
+            case SHARE_GROUP_KEY -> record.value(new ShareGroupMetadataValue()).epoch();
+            case STREAMS_GROUP_KEY ->
+                record.value(new StreamsGroupMetadataValue()).epoch();
+            default -> record.value(new ConsumerGroupMetadataValue()).epoch();
+        };
+    }
+
+    /** Returns the group id in the key of a group's record, also of a tombstone; null for other types of keys. */
+    static @Nullable String groupOf(byte @Nullable [] key) {
+        ByteBuf typed = Unpooled.wrappedBuffer(key == null ? new byte[Short.BYTES] : key);
+        short type = typed.readShort();
+        if (type != GROUP_KEY && type != CONSUMER_GROUP_KEY && type != SHARE_GROUP_KEY && type != STREAMS_GROUP_KEY) {
+            return null;
+        }
+        // The keys of all types of groups contain only the group id.
+        GroupMetadataKey group = new GroupMetadataKey();
+        group.read(new MessageReader(typed), (short) 0);
+        return group.group();
+    }
+
+    /**
+     * Returns every offset commit of a group, in log order.
+     *
+     * @param where the partition of {@code __consumer_offsets}
+     * @param records the records of that partition
+     */
+    public static List<OffsetCommit> commits(String groupId, String where, List<ReplicaRecord> records) {
+        List<OffsetCommit> commits = new ArrayList<>();
+        for (ReplicaRecord record : records) {
+            CoordinatorRecord coordinator = CoordinatorRecord.of(record);
+            if (coordinator == null || coordinator.type() != OFFSET_KEY) {
+                continue;
+            }
+            OffsetCommitKey offset = coordinator.key(new OffsetCommitKey());
+            if (!offset.group().equals(groupId)) {
+                continue;
+            }
+            OffsetCommitValue committed = coordinator.value(new OffsetCommitValue());
+            commits.add(new OffsetCommit(
+                    offset.topic() + "-" + offset.partition(),
+                    committed.offset(),
+                    record.timestampMs(),
+                    where,
+                    record.offset(),
+                    record.producerId(),
+                    record.producerEpoch(),
+                    record.transactionOutcome()));
+        }
+        return commits;
+    }
+
+    private static TimelineEvent offsetEvent(ReplicaRecord record, ByteBuf key) {
+        OffsetCommitKey offset = new OffsetCommitKey();
+        offset.read(new MessageReader(key), (short) 0);
+        String partition = " of " + offset.topic() + "-" + offset.partition();
+        CoordinatorRecord commit = CoordinatorRecord.of(record);
+        String text = "no longer has an offset" + partition;
+        if (commit != null) {
+            String position = commit.value(new OffsetCommitValue()).offset() + partition;
+            text = switch (record.transactionOutcome()) {
+                case OPEN -> "sent " + position + " to a transaction that is still open";
+                case ABORTED -> "sent " + position + " to a transaction that was aborted";
+                case PLAIN, COMMITTED -> "committed " + position;
+            };
+        }
+        return new TimelineEvent(record.timestampMs(), Kind.OFFSET, offset.group(), text);
+    }
+
+    static @Nullable TimelineEvent eventOf(ReplicaRecord record) {
+        ByteBuf key = Unpooled.wrappedBuffer(Objects.requireNonNullElse(record.key(), new byte[Short.BYTES]));
+        if (key.readShort() == OFFSET_KEY) {
+            return offsetEvent(record, key);
+        }
+        CoordinatorRecord coordinator = CoordinatorRecord.of(record);
+        if (coordinator == null) {
+            return null;
+        }
+        if (coordinator.type() == GROUP_KEY) {
+            GroupMetadataValue metadata = coordinator.value(new GroupMetadataValue());
+            int members = metadata.members().size();
+            return new TimelineEvent(
+                    record.timestampMs(),
+                    Kind.GROUP,
+                    coordinator.key(new GroupMetadataKey()).group(),
+                    "generation " + metadata.generation() + " with " + members
+                            + (members == 1 ? " member" : " members"));
+        }
+        String groupId = groupOf(record.key());
+        return groupId == null
+                ? null
+                : new TimelineEvent(
+                        record.timestampMs(), Kind.GROUP, groupId, "group epoch " + generation(coordinator));
+    }
+}

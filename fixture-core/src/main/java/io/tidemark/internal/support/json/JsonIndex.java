@@ -1,0 +1,218 @@
+package io.tidemark.internal.support.json;
+
+import io.tidemark.internal.support.json.JsonValue.JsonArray;
+import io.tidemark.internal.support.json.JsonValue.JsonEither;
+import io.tidemark.internal.support.json.JsonValue.JsonLiteral;
+import io.tidemark.internal.support.json.JsonValue.JsonObject;
+import java.math.BigDecimal;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the expected values that an actual one matches, without comparing it with each of them. Not thread-safe.
+ *
+ * <p>Each expected value, and each value in it, is a path in a trie. The path has a step for each field or element, so equal values
+ * end at the same node. An actual value is looked up from its leaves to its root, and follows all steps that it offers.
+ */
+public final class JsonIndex {
+    private static final Comparator<Node> OLDEST_FIRST = Comparator.comparingInt(node -> node.number);
+
+    private final JsonMatching matching;
+    private final Map<Object, Node> roots = new HashMap<>();
+    private final List<JsonValue> expected;
+    private final List<Node> ends;
+    private final Set<Node> distinctEnds;
+    private int nodeCount;
+    private long stepCount;
+
+    private static final class Node {
+        final int number;
+        final Map<Step, Node> next = new HashMap<>();
+        boolean isEnd;
+
+        /** The elements of the array that ends here. */
+        List<Node> elements = List.of();
+
+        Node(int number) {
+            this.number = number;
+        }
+    }
+
+    /** @param place the name of a field or the index of an element; if the order does not count, its index among equal ones */
+    private record Step(Object place, Node value) {}
+
+    private record Container(Class<?> kind, int size) {}
+
+    public JsonIndex(List<JsonValue> expected, JsonMatching matching) {
+        this.matching = matching;
+        this.expected = expected;
+        this.ends = expected.stream().map(this::add).toList();
+        this.distinctEnds = new HashSet<>(ends);
+    }
+
+    /** Returns true if the value matches at least one expected value. */
+    public boolean hasMatchFor(JsonValue actual) {
+        return matchesOf(actual).stream().anyMatch(distinctEnds::contains);
+    }
+
+    /** Returns the expected values that none of these matches. */
+    public List<JsonValue> missingIn(List<JsonValue> actual) {
+        Set<Node> found = new HashSet<>();
+        actual.forEach(value -> found.addAll(matchesOf(value)));
+        return IntStream.range(0, ends.size())
+                .filter(index -> !found.contains(ends.get(index)))
+                .mapToObj(expected::get)
+                .toList();
+    }
+
+    /** Gives as many expected values as possible an actual value of their own. */
+    public <A> Pairing<JsonValue, A> pairedWith(List<A> actual, Function<A, JsonValue> valueOf) {
+        return Pairing.of(expected, ends, actual, one -> matchesOf(valueOf.apply(one)), () -> stepCount++);
+    }
+
+    /** Returns a measure of the work so far. */
+    long stepCount() {
+        return stepCount;
+    }
+
+    private Node add(JsonValue value) {
+        List<Step> steps = List.of();
+        List<Node> elements = List.of();
+        if (value instanceof JsonObject object) {
+            steps = object.fields().stream()
+                    .sorted(Map.Entry.comparingByKey())
+                    .map(field -> new Step(field.getKey(), add(field.getValue())))
+                    .toList();
+        } else if (value instanceof JsonArray array) {
+            elements = array.elements().stream().map(this::add).toList();
+            steps = stepsOf(elements.stream().map(Set::of).toList());
+        }
+        Node node = roots.computeIfAbsent(rootOf(value), first -> new Node(nodeCount++));
+        for (Step step : steps) {
+            node = node.next.computeIfAbsent(step, first -> new Node(nodeCount++));
+        }
+        node.isEnd = true;
+        node.elements = elements;
+        return node;
+    }
+
+    /** @param elements the nodes that each element of an array stands for */
+    private List<Step> stepsOf(List<Set<Node>> elements) {
+        List<Step> steps = new ArrayList<>();
+        Map<Node, Integer> counts = new HashMap<>();
+        for (int index = 0; index < elements.size(); index++) {
+            for (Node node : elements.get(index)) {
+                steps.add(new Step(matching.ignoresArrayOrder() ? counts.merge(node, 1, Integer::sum) : index, node));
+            }
+        }
+        if (matching.ignoresArrayOrder()) {
+            steps.sort(Comparator.comparing(Step::value, OLDEST_FIRST));
+        }
+        return steps;
+    }
+
+    private Object rootOf(JsonValue value) {
+        if (value instanceof JsonObject object) {
+            return new Container(
+                    JsonObject.class,
+                    matching.ignoresExtraFields() ? 0 : object.fields().size());
+        }
+        if (value instanceof JsonArray array) {
+            return new Container(JsonArray.class, array.elements().size());
+        }
+        try {
+            return value instanceof JsonLiteral literal
+                            && !Character.isLetter(literal.text().charAt(0))
+                    ? new BigDecimal(literal.text()).stripTrailingZeros()
+                    : value;
+        } catch (NumberFormatException | ArithmeticException hasHugeExponent) {
+            return value;
+        }
+    }
+
+    private Set<Node> matchesOf(JsonValue actual) {
+        return matchesOf(actual, new IdentityHashMap<>(1));
+    }
+
+    /** @param known the results for values with two forms, because both forms of an object share most of their fields */
+    private Set<Node> matchesOf(JsonValue actual, IdentityHashMap<JsonValue, Set<Node>> known) {
+        stepCount++;
+        if (actual instanceof JsonEither either) {
+            Set<Node> both = known.get(either);
+            if (both == null) {
+                both = new HashSet<>(matchesOf(either.stored(), known));
+                both.addAll(matchesOf(either.meant(), known));
+                known.put(either, both);
+            }
+            return both;
+        }
+        Node root = roots.get(rootOf(actual));
+        if (root == null) {
+            return Set.of();
+        }
+        if (actual instanceof JsonObject object) {
+            Set<Step> steps = new HashSet<>();
+            object.fields().forEach(field -> matchesOf(field.getValue(), known)
+                    .forEach(node -> steps.add(new Step(field.getKey(), node))));
+            return endsBelow(root, steps);
+        }
+        return actual instanceof JsonArray array
+                ? arraysBelow(
+                        root,
+                        array.elements().stream()
+                                .map(element -> matchesOf(element, known))
+                                .toList())
+                : Set.of(root);
+    }
+
+    private Set<Node> arraysBelow(Node root, List<Set<Node>> elements) {
+        List<Step> steps = stepsOf(elements);
+        if (elements.stream().allMatch(nodes -> nodes.size() == 1)) {
+            Node node = root;
+            for (int index = 0; node != null && index < steps.size(); index++, stepCount++) {
+                node = node.next.get(steps.get(index));
+            }
+            return node == null ? Set.of() : Set.of(node);
+        }
+        if (elements.stream().anyMatch(Set::isEmpty)) {
+            return Set.of();
+        }
+        Set<Node> found = endsBelow(root, new HashSet<>(steps));
+        if (matching.ignoresArrayOrder()) {
+            // An element that offers two steps can take only one of them.
+            found.removeIf(end -> !Pairing.of(end.elements, end.elements, elements, nodes -> nodes, () -> stepCount++)
+                    .missing()
+                    .isEmpty());
+        }
+        return found;
+    }
+
+    private Set<Node> endsBelow(Node root, Set<Step> offered) {
+        Set<Node> found = new HashSet<>();
+        Deque<Node> open = new ArrayDeque<>(List.of(root));
+        while (!open.isEmpty()) {
+            Node node = open.pop();
+            if (node.isEnd) {
+                found.add(node);
+            }
+            for (Step step : node.next.size() < offered.size() ? node.next.keySet() : offered) {
+                stepCount++;
+                Node next = node.next.get(step);
+                if (next != null && offered.contains(step)) {
+                    open.push(next);
+                }
+            }
+        }
+        return found;
+    }
+}

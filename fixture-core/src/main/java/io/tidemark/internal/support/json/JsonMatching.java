@@ -1,0 +1,15 @@
+package io.tidemark.internal.support.json;
+
+import java.util.List;
+
+/**
+ * Says when JSON has the expected content. The order of fields never counts, and numbers are compared by their
+ * exact values, so that {@code 1} matches {@code 1.0}. Arrays must have the same length.
+ *
+ * @param ignoresExtraFields true if an actual object, at any depth, may have fields that the expected one lacks
+ */
+public record JsonMatching(boolean ignoresExtraFields, boolean ignoresArrayOrder) {
+    public boolean matches(JsonValue expected, JsonValue actual) {
+        return new JsonIndex(List.of(expected), this).hasMatchFor(actual);
+    }
+}

@@ -1,0 +1,167 @@
+package io.tidemark.internal.support.json;
+
+import io.tidemark.internal.support.json.JsonValue.JsonArray;
+import io.tidemark.internal.support.json.JsonValue.JsonLiteral;
+import io.tidemark.internal.support.json.JsonValue.JsonObject;
+import io.tidemark.internal.support.json.JsonValue.JsonString;
+import java.text.ParseException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the text of one JSON value. The message of a {@link ParseException} says what is wrong, and where. */
+public final class JsonReader {
+    /** The limit protects the stack. */
+    private static final int MAX_DEPTH = 200;
+
+    private static final Pattern LITERAL = Pattern.compile("true|false|null|-?(\\d++)(?:\\.\\d++)?(?:[eE][+-]?\\d++)?");
+
+    private final String text;
+    private final boolean isStrict;
+    private int position;
+
+    private JsonReader(String text, boolean isStrict) {
+        this.text = text;
+        this.isStrict = isStrict;
+    }
+
+    /** Reads JSON as RFC 8259 defines it. An object must not have a field twice, because readers disagree on its value. */
+    public static JsonValue read(String text) throws ParseException {
+        return new JsonReader(text, true).whole();
+    }
+
+    /** Also accepts repeated fields, numbers with leading zeros, and control characters in strings. */
+    public static JsonValue readLeniently(String text) throws ParseException {
+        return new JsonReader(text, false).whole();
+    }
+
+    /** Reads leniently. Returns nothing for a text that is not JSON. */
+    public static Optional<JsonValue> readIfJson(String text) {
+        try {
+            return Optional.of(readLeniently(text));
+        } catch (ParseException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Reads leniently, and ignores what follows the value. */
+    public static JsonValue readFirst(String text) throws ParseException {
+        return new JsonReader(text, false).value(0);
+    }
+
+    private JsonValue whole() throws ParseException {
+        JsonValue value = value(0);
+        skipSpace();
+        expect(position == text.length(), "the end of the text");
+        return value;
+    }
+
+    private JsonValue value(int depth) throws ParseException {
+        expect(depth <= MAX_DEPTH, "at most " + MAX_DEPTH + " levels");
+        if (takes('{')) {
+            return restOfObject(depth);
+        }
+        if (takes('[')) {
+            return restOfArray(depth);
+        }
+        return takes('"') ? new JsonString(restOfString()) : literal();
+    }
+
+    private JsonObject restOfObject(int depth) throws ParseException {
+        List<Map.Entry<String, JsonValue>> fields = new ArrayList<>();
+        Set<String> names = new HashSet<>();
+        if (!takes('}')) {
+            do {
+                expect(takes('"'), "the name of a field in double quotes");
+                String name = restOfString();
+                if (isStrict && !names.add(name)) {
+                    throw new ParseException("the field " + new JsonString(name) + " occurs twice", position);
+                }
+                expect(takes(':'), "a colon");
+                fields.add(Map.entry(name, value(depth + 1)));
+            } while (takes(','));
+            expect(takes('}'), "a comma or }");
+        }
+        return new JsonObject(List.copyOf(fields));
+    }
+
+    private JsonArray restOfArray(int depth) throws ParseException {
+        List<JsonValue> elements = new ArrayList<>();
+        if (!takes(']')) {
+            do {
+                elements.add(value(depth + 1));
+            } while (takes(','));
+            expect(takes(']'), "a comma or ]");
+        }
+        return new JsonArray(List.copyOf(elements));
+    }
+
+    private JsonLiteral literal() throws ParseException {
+        Matcher literal = LITERAL.matcher(text).region(position, text.length());
+        expect(literal.lookingAt(), "a value");
+        String digits = literal.group(1);
+        expect(
+                !isStrict || digits == null || digits.length() == 1 || digits.charAt(0) != '0',
+                "a number without a leading zero");
+        position = literal.end();
+        return new JsonLiteral(literal.group());
+    }
+
+    private String restOfString() throws ParseException {
+        StringBuilder value = new StringBuilder();
+        for (char sign = next(); sign != '"'; sign = next()) {
+            expect(!isStrict || sign >= ' ', "an escape in place of the control character");
+            value.append(sign == '\\' ? escaped() : sign);
+        }
+        return value.toString();
+    }
+
+    private char escaped() throws ParseException {
+        char sign = next();
+        if (sign != 'u') {
+            int index = "\"\\/bfnrt".indexOf(sign);
+            expect(index >= 0, "a valid escape");
+            return "\"\\/\b\f\n\r\t".charAt(index);
+        }
+        int unit = 0;
+        for (int digits = 0; digits < 4; digits++) {
+            char digit = next();
+            expect(HexFormat.isHexDigit(digit), "four hexadecimal digits");
+            unit = 16 * unit + HexFormat.fromHexDigit(digit);
+        }
+        return (char) unit;
+    }
+
+    private char next() throws ParseException {
+        expect(position < text.length(), "a closing quote");
+        return text.charAt(position++);
+    }
+
+    private boolean takes(char sign) {
+        skipSpace();
+        boolean isNext = position < text.length() && text.charAt(position) == sign;
+        position += isNext ? 1 : 0;
+        return isNext;
+    }
+
+    private void skipSpace() {
+        while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
+            position++;
+        }
+    }
+
+    private void expect(boolean isThere, String expected) throws ParseException {
+        if (!isThere) {
+            throw new ParseException(
+                    "expected " + expected
+                            + (position < text.length() ? " near character " + (position + 1) : " at the end"),
+                    position);
+        }
+    }
+}

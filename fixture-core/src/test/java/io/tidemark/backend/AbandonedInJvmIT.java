@@ -1,9 +1,0 @@
-package io.tidemark.backend;
-
-import io.tidemark.settings.BackendType;
-
-class AbandonedInJvmIT extends AbandonedNodesContract {
-    AbandonedInJvmIT() {
-        super(BackendType.IN_JVM);
-    }
-}

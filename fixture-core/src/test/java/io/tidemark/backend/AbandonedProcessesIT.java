@@ -1,9 +1,0 @@
-package io.tidemark.backend;
-
-import io.tidemark.settings.BackendType;
-
-class AbandonedProcessesIT extends AbandonedNodesContract {
-    AbandonedProcessesIT() {
-        super(BackendType.PROCESSES);
-    }
-}

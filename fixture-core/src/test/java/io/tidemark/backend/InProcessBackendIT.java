@@ -1,8 +1,0 @@
-package io.tidemark.backend;
-
-class InProcessBackendIT extends BackendContract {
-    @Override
-    Backend backend() {
-        return new InProcessBackend();
-    }
-}

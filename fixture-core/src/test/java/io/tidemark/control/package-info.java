@@ -1,5 +1,0 @@
-/** Tests of the control of nodes that need no running node. */
-@NullMarked
-package io.tidemark.control;
-
-import org.jspecify.annotations.NullMarked;

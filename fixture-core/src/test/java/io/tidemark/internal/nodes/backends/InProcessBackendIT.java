@@ -1,0 +1,8 @@
+package io.tidemark.internal.nodes.backends;
+
+class InProcessBackendIT extends BackendContract {
+    @Override
+    Backend backend() {
+        return new InProcessBackend();
+    }
+}

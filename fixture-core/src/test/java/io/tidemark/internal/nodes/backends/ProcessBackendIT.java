@@ -1,0 +1,10 @@
+package io.tidemark.internal.nodes.backends;
+
+import io.tidemark.internal.nodes.backends.process.ProcessBackend;
+
+class ProcessBackendIT extends BackendContract {
+    @Override
+    Backend backend() {
+        return new ProcessBackend();
+    }
+}

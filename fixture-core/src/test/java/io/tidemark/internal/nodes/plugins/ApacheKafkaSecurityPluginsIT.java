@@ -1,0 +1,14 @@
+package io.tidemark.internal.nodes.plugins;
+
+import io.tidemark.settings.BackendType;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Isolated;
+
+@Tag("long")
+@Isolated("the start of a process of Apache Kafka keeps two cores busy")
+class ApacheKafkaSecurityPluginsIT extends SecurityPluginContract {
+    @Override
+    BackendType backend() {
+        return BackendType.APACHE_KAFKA;
+    }
+}

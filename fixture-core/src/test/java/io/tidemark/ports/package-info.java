@@ -1,5 +1,0 @@
-/** Tests of the ports at which the fixture listens. */
-@NullMarked
-package io.tidemark.ports;
-
-import org.jspecify.annotations.NullMarked;

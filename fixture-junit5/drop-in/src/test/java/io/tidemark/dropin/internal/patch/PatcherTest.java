@@ -1,0 +1,86 @@
+package io.tidemark.dropin.internal.patch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Test;
+
+public class PatcherTest {
+    private final Patcher patcher = new Patcher(PatcherTest.class.getClassLoader());
+
+    static class Loaded {
+        int twice(int number) {
+            return 2 * number;
+        }
+    }
+
+    public static Object on(Object target, String method, Object[] arguments) {
+        return arguments[0].equals(0) ? method.length() : Diversion.ORIGINAL;
+    }
+
+    static class Spared {
+        int factor = 2;
+
+        int twice(int number) {
+            return factor * number;
+        }
+    }
+
+    @Test
+    void patchThatDoesNotFitNamesWhatIsMissingAndChangesNoClass() {
+        Patch fitting = ofSpared(Diversion.to(PatcherTest.class, "twice"));
+        Patch other = ofSpared(
+                        Diversion.to(PatcherTest.class, "twice", "thrice"),
+                        Diversion.ifPresent(PatcherTest.class, "optional"),
+                        Diversion.ofField(PatcherTest.class, "twice", "base"),
+                        JUnitEdits.aroundEachTest("Wrapper"))
+                .using("scale|factor", "twice()", "count");
+
+        assertThatThrownBy(() -> patcher.apply(fitting, other))
+                .hasMessageEndingWith("Spared lacks [thrice(), base in twice(), runLeaf(), count]");
+        assertThat(new Spared().twice(0)).isZero();
+    }
+
+    private Patch ofSpared(Patch.Edit... edits) {
+        return Patch.of(getClass().getPackageName(), "PatcherTest$Spared", "PatcherTest", edits);
+    }
+
+    static class Newer {
+        long later(int first, long second, double third, char fourth) {
+            return hidden(first) + second;
+        }
+
+        private int hidden(int number) {
+            return number;
+        }
+    }
+
+    public static class ToLast {
+        public static Object on(Object target, String method, Object[] arguments) {
+            return method.equals("later") && arguments[3].equals('a') ? Diversion.ORIGINAL : (Object) 7L;
+        }
+    }
+
+    @Test
+    void allMethodsExceptThePrivateOnesCanBeDivertedWhateverTheirTypes() throws Exception {
+        patcher.apply(Patch.of(
+                getClass().getPackageName(), "PatcherTest$Newer", "PatcherTest", Diversion.ofAll(ToLast.class)));
+
+        assertThat(new Newer().later(1, 2, 3, 'a')).isEqualTo(3);
+        assertThat(new Newer().later(1, 2, 3, 'b')).isEqualTo(7);
+    }
+
+    @Test
+    void agentChangesAClassThatIsAlreadyLoaded() throws Exception {
+        Loaded loaded = new Loaded();
+
+        patcher.apply(Patch.of(
+                getClass().getPackageName(),
+                "PatcherTest$Loaded",
+                "PatcherTest",
+                Diversion.to(PatcherTest.class, "twice")));
+
+        assertThat(loaded.twice(0)).isEqualTo("twice".length());
+        assertThat(loaded.twice(4)).isEqualTo(8);
+    }
+}

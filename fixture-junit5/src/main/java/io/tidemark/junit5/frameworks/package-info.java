@@ -1,6 +1,0 @@
-/** Internal: what the extension knows of frameworks whose Tidemark module is not on the class path. Stateless. */
-@NullMarked
-@org.jetbrains.annotations.ApiStatus.Internal
-package io.tidemark.junit5.frameworks;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,144 @@
+package io.tidemark.junit5.internal.manners;
+
+import java.lang.annotation.Annotation;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.platform.commons.JUnitException;
+import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.engine.support.descriptor.MethodSource;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+
+/** Collects the findings of the tests of all engines, and gives habits to those that get none from an extension. */
+final class PlatformRun implements TestExecutionListener {
+    private final Map<String, ListenedTest> running = new ConcurrentHashMap<>();
+    private final List<String> failingHarms = new CopyOnWriteArrayList<>();
+    private volatile @Nullable RunReport report;
+    private volatile @Nullable IllegalArgumentException invalidSetting;
+    private volatile boolean hasEnded;
+    private volatile boolean isInCharge;
+
+    /** Returns a run that has begun, and that does not take the place of the hooks of other engines. */
+    static PlatformRun ofJupiterAlone(RunSettings settings) {
+        PlatformRun run = new PlatformRun();
+        run.begin(settings);
+        return run;
+    }
+
+    @Override
+    public void testPlanExecutionStarted(TestPlan plan) {
+        if (begin(new RunSettings(plan.getConfigurationParameters()::get))) {
+            isInCharge = true;
+            StartedClusters.beginRun();
+        }
+    }
+
+    /** Returns true if a report begins now. */
+    private boolean begin(RunSettings settings) {
+        try {
+            // An older launcher keeps the listeners of its earlier sessions.
+            if (!hasEnded && report == null && settings.asksForChecks()) {
+                report = new RunReport(settings);
+                return true;
+            }
+        } catch (IllegalArgumentException e) {
+            ReportOutput.print("Tidemark: no habit applies. " + e.getMessage());
+            invalidSetting = e;
+        }
+        return false;
+    }
+
+    static boolean isOfJupiter(TestIdentifier test) {
+        return test.getUniqueId().contains("[engine:junit-jupiter]");
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        RunReport current = report;
+        if (current != null && test.isTest()) {
+            running.put(
+                    test.getUniqueId(), new ListenedTest(current.settings(), annotationsOf(test), isOfJupiter(test)));
+        }
+    }
+
+    @Override
+    public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
+        ListenedTest listened = running.get(test.getUniqueId());
+        if (listened != null) {
+            entry.getKeyValuePairs().forEach(listened.findings);
+            if (entry.getKeyValuePairs().containsKey(TestFindings.GIVEN)) {
+                listened.abandon();
+            }
+        }
+    }
+
+    @Override
+    public void executionFinished(TestIdentifier test, TestExecutionResult result) {
+        ListenedTest listened = running.remove(test.getUniqueId());
+        RunReport current = report;
+        if (listened != null && current != null) {
+            String name = nameOf(test);
+            listened.end(result.getStatus() == TestExecutionResult.Status.FAILED)
+                    .forEach(harm -> failingHarms.add(name + ": " + harm));
+            if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
+                listened.findings.accept(Section.GAP.key(), "The test was aborted.");
+            }
+            current.add(name, listened.findings);
+        }
+    }
+
+    /** Publishes the report. A listener cannot fail a test, so harm fails the session, as an invalid setting does. */
+    void end() {
+        RunReport ended = report;
+        hasEnded = true;
+        report = null;
+        if (ended != null) {
+            running.values().forEach(ListenedTest::abandon);
+            if (isInCharge) {
+                StartedClusters.endRun();
+            }
+            ended.publish();
+        }
+        if (!failingHarms.isEmpty()) {
+            // Gradle does not show the message of the error.
+            ReportOutput.print(
+                    "Tidemark fails the run for this harm, because the runner cannot fail the test that has shown it");
+            throw TestFindings.failureOf(failingHarms);
+        }
+        IllegalArgumentException invalid = invalidSetting;
+        if (invalid != null) {
+            throw invalid;
+        }
+    }
+
+    private static Stream<Annotation> annotationsOf(TestIdentifier test) {
+        try {
+            return test.getSource().orElse(null) instanceof MethodSource method
+                    ? ListenedTest.annotationsOf(
+                            method.getJavaClass(), method.getJavaMethod().getAnnotations())
+                    : Stream.empty();
+        } catch (JUnitException | NoSuchMethodError e) {
+            // An engine may name a method that the class does not have, as Spock does. Before 1.7, a source has only
+            // names.
+            return Stream.empty();
+        }
+    }
+
+    private static String nameOf(TestIdentifier test) {
+        if (test.getSource().orElse(null) instanceof MethodSource method) {
+            String shown = test.getDisplayName();
+            return method.getClassName().substring(method.getClassName().lastIndexOf('.') + 1) + "."
+                    + method.getMethodName()
+                    + (shown.equals(method.getMethodName()) || shown.startsWith(method.getMethodName() + "(")
+                            ? ""
+                            : " " + shown);
+        }
+        return test.getDisplayName();
+    }
+}

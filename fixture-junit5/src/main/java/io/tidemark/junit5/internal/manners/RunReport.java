@@ -1,0 +1,180 @@
+package io.tidemark.junit5.internal.manners;
+
+import io.tidemark.internal.support.forks.BuildRun;
+import io.tidemark.internal.support.forks.FolderLock;
+import io.tidemark.internal.support.html.Html;
+import io.tidemark.settings.Habit;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The findings of all tests of a run. Each listener, producer or habit appears once in a section. */
+final class RunReport {
+    private static final int MAX_NOTES = 5;
+
+    private final RunSettings settings;
+    private final String manners;
+    private final boolean hasHabits;
+    private final Map<Section, Map<String, Finding>> sections = new EnumMap<>(Section.class);
+    private final Map<String, Integer> testsByHabit = new TreeMap<>();
+    private final List<TestResult> results = new ArrayList<>();
+    private int testsThatMetAHabit;
+
+    RunReport(RunSettings settings) {
+        this.settings = settings;
+        this.manners = settings.manners();
+        this.hasHabits = !settings.habits().isEmpty();
+        settings.habits().forEach(habit -> testsByHabit.put(habit.toString(), 0));
+    }
+
+    RunSettings settings() {
+        return settings;
+    }
+
+    synchronized void add(String test, TestFindings findings) {
+        results.add(new TestResult(test, findings));
+        List<Observation> observations = findings.observations();
+        observations.forEach(seen -> add(test, seen));
+        findings.met().forEach(habit -> testsByHabit.merge(habit, 1, Integer::sum));
+        if (!findings.met().isEmpty()) {
+            testsThatMetAHabit++;
+        } else if (findings.hadHabits()) {
+            add(test, Observation.of(Section.GAP, "The cluster had habits, but no client met one."));
+        } else if (hasHabits && observations.stream().noneMatch(seen -> seen.section() == Section.GAP)) {
+            add(
+                    test,
+                    Observation.of(
+                            Section.GAP,
+                            "No habit applied: the test has no cluster, builds it in code under Jupiter, is dynamic,"
+                                    + " or has @WithoutHabits or @KillEverywhere."));
+        }
+    }
+
+    private void add(String test, Observation seen) {
+        sections.computeIfAbsent(seen.section(), unused -> new LinkedHashMap<>())
+                .computeIfAbsent(Finding.keyOf(seen), unused -> new Finding())
+                .add(test, seen);
+    }
+
+    private String headline() {
+        return hasHabits
+                ? testsThatMetAHabit + " of " + results.size() + " tests met a habit of " + Habit.PROPERTY + "="
+                        + manners
+                : "near misses in a run of " + results.size() + " tests";
+    }
+
+    synchronized String text() {
+        return textWithout(Set.of());
+    }
+
+    /** @param printed the texts of the findings that the console has already */
+    private String textWithout(Set<String> printed) {
+        StringBuilder text = new StringBuilder("Tidemark: " + headline() + "\n");
+        sections.forEach((section, findings) -> {
+            List<String> news = worstFirst(findings)
+                    .map(Finding::text)
+                    .filter(finding -> !printed.contains(finding))
+                    .toList();
+            int shown = section.isNote() ? MAX_NOTES : news.size();
+            text.append(section.title() + " (" + findings.size() + ")\n");
+            news.stream().limit(shown).forEachOrdered(text::append);
+            if (news.size() > shown) {
+                text.append("  and " + (news.size() - shown) + " more\n");
+            }
+            if (findings.size() > news.size()) {
+                text.append((news.isEmpty() ? "  " : "  and ") + (findings.size() - news.size())
+                        + " from earlier tests of this run\n");
+            }
+        });
+        return text + (sections.isEmpty() ? "Nothing was found.\n" : "");
+    }
+
+    private static Stream<Finding> worstFirst(Map<String, Finding> findings) {
+        return findings.values().stream()
+                .sorted(Comparator.comparing(finding -> finding.worst().kind()));
+    }
+
+    synchronized String page() {
+        String title = "Tidemark: " + headline();
+        StringBuilder body = new StringBuilder(Html.element("h1", title));
+        sections.forEach((section, findings) -> {
+            boolean isHarm = section == Section.HARM || section == Section.NEAR_MISS;
+            body.append(Html.element("h2", section.title() + " (" + findings.size() + ")"));
+            body.append(isHarm ? "<ul class=\"findings\">\n" : "<ul>\n");
+            worstFirst(findings).forEachOrdered(finding -> body.append(finding.html()));
+            body.append("</ul>\n");
+        });
+        if (sections.isEmpty()) {
+            body.append(Html.element("p", "Nothing was found."));
+        }
+        if (hasHabits) {
+            body.append(Html.element("h2", "Tests that met each habit"));
+            body.append(Html.list(
+                    "",
+                    testsByHabit.entrySet().stream()
+                            .map(met -> met.getKey() + ": " + met.getValue())
+                            .toList()));
+        }
+        return Html.document(title, "", "<main>" + body + "</main>");
+    }
+
+    /** Prints the report and writes its page, unless there is nothing to tell. */
+    void publish() {
+        publish(BuildRun.current(), ReportOutput::print);
+    }
+
+    /** @param run empty if it is not known which other JVMs belong to this one */
+    synchronized void publish(Optional<BuildRun> run, Consumer<String> console) {
+        if (results.isEmpty() || (run.isEmpty() && isSilent())) {
+            return;
+        }
+        String text;
+        try {
+            Path folder = settings.folder().orElse(null);
+            if (folder == null) {
+                text = text() + "No page was written: set tidemark.evidence.directory to a folder";
+            } else if (run.isEmpty()) {
+                text = text() + "The report of this JVM: " + ReportOutput.write(ReportOutput.newPageIn(folder), page());
+            } else {
+                text = FolderLock.hold(folder, () -> join(SharedReport.of(folder, run.get(), manners, hasHabits)));
+            }
+        } catch (IOException | IllegalArgumentException e) {
+            text = text() + "No page was written, see tidemark.evidence.directory: " + e;
+        }
+        if (!isSilent()) {
+            console.accept(text);
+        }
+    }
+
+    private boolean isSilent() {
+        return !hasHabits && sections.isEmpty();
+    }
+
+    /** No fork knows whether it is the last, so each writes the page of all so far, and returns what it adds for the console. */
+    private String join(SharedReport shared) throws IOException {
+        RunReport whole = new RunReport(settings);
+        shared.results().forEach(result -> whole.add(result.test(), result.findings()));
+        Set<String> printed = whole.sections.values().stream()
+                .flatMap(RunReport::worstFirst)
+                .map(Finding::text)
+                .collect(Collectors.toSet());
+        shared.add(results).forEach(result -> whole.add(result.test(), result.findings()));
+        if (whole.isSilent()) {
+            Files.deleteIfExists(shared.page());
+            return "";
+        }
+        return whole.textWithout(printed) + "The whole report: " + ReportOutput.write(shared.page(), whole.page());
+    }
+}

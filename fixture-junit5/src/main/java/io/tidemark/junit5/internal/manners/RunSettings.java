@@ -1,0 +1,47 @@
+package io.tidemark.junit5.internal.manners;
+
+import io.tidemark.broker.text.UserText;
+import io.tidemark.junit5.internal.report.BuildFolder;
+import io.tidemark.settings.Habit;
+import io.tidemark.settings.NearMisses;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The settings of a run, from the configuration parameters of JUnit or from system properties. */
+public record RunSettings(Function<String, Optional<String>> values) {
+    public static RunSettings ofSystem() {
+        return new RunSettings(name -> Optional.ofNullable(System.getProperty(name)));
+    }
+
+    /** Returns the habits as the user has typed them. */
+    String manners() {
+        return values.apply(Habit.PROPERTY).orElse("");
+    }
+
+    Set<Habit> habits() {
+        return Habit.parse(manners());
+    }
+
+    public NearMisses nearMisses() {
+        return values.apply(NearMisses.PROPERTY)
+                .filter(name -> !name.isBlank())
+                .map(NearMisses::of)
+                .orElse(NearMisses.IGNORE);
+    }
+
+    /** @throws IllegalArgumentException if a setting is invalid */
+    boolean asksForChecks() {
+        NearMisses nearMisses = nearMisses();
+        return !habits().isEmpty() || nearMisses != NearMisses.IGNORE;
+    }
+
+    /** Returns the folder of the evidence; empty if no files are to be written. */
+    Optional<Path> folder() {
+        Optional<String> given = values.apply("tidemark.evidence.directory").map(UserText::strip);
+        return given.isPresent()
+                ? given.filter(name -> !name.equalsIgnoreCase("off")).map(Path::of)
+                : BuildFolder.find().map(build -> build.resolve("tidemark"));
+    }
+}

@@ -1,0 +1,83 @@
+package io.tidemark.junit5.internal.manners;
+
+import io.tidemark.internal.support.names.RunProperties;
+import java.util.Map;
+import java.util.Set;
+import org.junit.platform.engine.ConfigurationParameters;
+import org.junit.platform.launcher.LauncherDiscoveryListener;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.TestExecutionListener;
+import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
+
+/**
+ * Exports the settings of a session, refuses mistyped ones, and warns of other unknown ones. It begins with the discovery, in which a static field may
+ * already start a cluster.
+ */
+final class SessionSettings implements LauncherDiscoveryListener, TestExecutionListener {
+    private final ExportedParameters exported = new ExportedParameters();
+    private volatile Map<String, Integer> laterTests = Map.of();
+    private volatile boolean hasEnded;
+
+    @Override
+    public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
+        if (!hasEnded) {
+            refuseTypos(request.getConfigurationParameters());
+        }
+        export(request.getConfigurationParameters());
+    }
+
+    /** Only an exception during the discovery ends the run. */
+    private static void refuseTypos(ConfigurationParameters parameters) {
+        try {
+            RunProperties.refuseTypos(namesOf(parameters));
+        } catch (IllegalArgumentException e) {
+            // Gradle does not show the message of the exception.
+            ReportOutput.print(String.valueOf(e.getMessage()));
+            throw e;
+        }
+    }
+
+    @Override
+    public void testPlanExecutionStarted(TestPlan plan) {
+        export(plan.getConfigurationParameters());
+        // Not at the discovery, which Maven may also run in its own JVM.
+        RunProperties.warnOfUnknown(namesOf(plan.getConfigurationParameters()), line -> ReportOutput.print(line));
+        if (!hasEnded && System.getProperty("tidemark.replay.limit.seconds") != null) {
+            laterTests = LaterTests.in(plan);
+        }
+    }
+
+    @Override
+    public void executionStarted(TestIdentifier test) {
+        Integer later = laterTests.get(test.getUniqueId());
+        if (later != null) {
+            System.setProperty(RunProperties.LATER_TESTS, later.toString());
+        }
+    }
+
+    private void export(ConfigurationParameters parameters) {
+        // An older launcher keeps the listeners of its earlier sessions.
+        if (!hasEnded) {
+            exported.export(RunProperties.NAMES, parameters::get);
+        }
+    }
+
+    private static Set<String> namesOf(ConfigurationParameters parameters) {
+        try {
+            return parameters.keySet();
+        } catch (NoSuchMethodError e) {
+            // JUnit lists its parameters since 5.9.
+            return System.getProperties().stringPropertyNames();
+        }
+    }
+
+    void end() {
+        hasEnded = true;
+        exported.close();
+        if (!laterTests.isEmpty()) {
+            laterTests = Map.of();
+            System.clearProperty(RunProperties.LATER_TESTS);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package io.tidemark.junit5.internal.manners;
+
+import io.tidemark.internal.habits.effects.Judgement;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** What was found in one test, collected from pairs of a key and a text. */
+public final class TestFindings implements BiConsumer<String, String> {
+    /** The key that says that a cluster of the test has got habits. */
+    public static final String GIVEN = "tidemark.habits.given";
+
+    /** The key of a habit that a client has met. */
+    static final String MET = "tidemark.habit.met";
+
+    private final List<Observation> observations = new ArrayList<>();
+    private final Set<String> met = new LinkedHashSet<>();
+    private boolean hadHabits;
+
+    /**
+     * Passes a judgement on as such pairs.
+     *
+     * @param evidence returns the URI of the evidence for a subject, or an empty text
+     * @return the harms, the worst first
+     */
+    public static List<Observation> publish(
+            Judgement judgement, UnaryOperator<String> evidence, BiConsumer<String, String> entries) {
+        List<Observation> all = judgement.findings().entrySet().stream()
+                .map(finding -> Observation.of(finding.getKey(), finding.getValue()))
+                .sorted(Comparator.comparing(Observation::kind))
+                .map(seen -> seen.section().isNote() ? seen : seen.withEvidence(evidence.apply(seen.subject())))
+                .toList();
+        all.forEach(seen -> seen.publish(entries));
+        judgement.met().forEach(habit -> entries.accept(MET, habit.toString()));
+        return all.stream().filter(seen -> seen.section() == Section.HARM).toList();
+    }
+
+    /** Returns the failure for harm in a test that has passed. */
+    public static AssertionError failureOf(Collection<String> harms) {
+        return new AssertionError(
+                "The assertions have passed, but Tidemark has seen harm:\n  " + String.join("\n  ", harms));
+    }
+
+    @Override
+    public synchronized void accept(String key, String text) {
+        int last = observations.size() - 1;
+        if (key.equals(GIVEN)) {
+            hadHabits = true;
+        } else if (key.equals(MET)) {
+            met.add(text);
+        } else if (last >= 0) {
+            observations.set(last, observations.get(last).with(key, text));
+        }
+        Stream.of(Section.values())
+                .filter(section -> section.key().equals(key))
+                .forEach(section -> observations.add(Observation.of(section, text)));
+    }
+
+    synchronized List<Observation> observations() {
+        return observations.stream().distinct().toList();
+    }
+
+    synchronized List<String> met() {
+        return List.copyOf(met);
+    }
+
+    synchronized boolean hadHabits() {
+        return hadHabits;
+    }
+
+    /** Returns the harms, which fail the test. */
+    List<String> harms() {
+        return observations().stream()
+                .filter(seen -> seen.section() == Section.HARM)
+                .map(Observation::inOneLine)
+                .toList();
+    }
+}

@@ -1,0 +1,83 @@
+package io.tidemark.junit5.internal.repeat;
+
+import io.tidemark.Cluster;
+import io.tidemark.junit5.internal.manners.EvidenceFiles;
+import io.tidemark.junit5.internal.manners.RunSettings;
+import io.tidemark.junit5.internal.nested.NestedInvocation;
+import io.tidemark.junit5.internal.nested.NestedTestRun;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+/**
+ * Runs a test again, with other configuration parameters.
+ *
+ * @param classes returns the class loader for repetitions. They run one at a time, because they share its static fields
+ * @param obstacle returns why the test cannot run a second time, if that is known
+ */
+public record Repetitions(ExtensionContext test, Supplier<ClassLoader> classes, Supplier<Optional<String>> obstacle) {
+    /** The configuration parameter that is set in each repetition. */
+    public static final String IS_REPETITION = NestedInvocation.IS_REPETITION;
+
+    private static final String TIMEOUT = "junit.jupiter.execution.timeout.default";
+
+    /**
+     * @param problem why the test has not passed; empty if it has
+     * @param entries what the test has published for its report
+     */
+    record Result(Optional<String> problem, Map<String, String> entries) {}
+
+    /** Returns true if the test may need what earlier tests of its class have done. A repetition runs without them. */
+    boolean isOrdered() {
+        return AnnotationSupport.isAnnotated(test.getRequiredTestClass(), TestMethodOrder.class)
+                || test.getConfigurationParameter("junit.jupiter.testmethod.order.default")
+                        .isPresent();
+    }
+
+    EvidenceFiles evidenceOf(Cluster cluster) {
+        return new EvidenceFiles(
+                cluster,
+                new RunSettings(test::getConfigurationParameter),
+                test.getRequiredTestClass().getSimpleName() + "."
+                        + test.getRequiredTestMethod().getName());
+    }
+
+    boolean isRepetition() {
+        return test.getConfigurationParameter(IS_REPETITION).isPresent();
+    }
+
+    Result run(String parameter, String value) {
+        return run(Map.of(parameter, value));
+    }
+
+    /** Interrupts the test after the timeout, unless it has a timeout of its own. */
+    Result run(String parameter, String value, Duration timeout) {
+        String ownOrGiven = test.getConfigurationParameter(TIMEOUT).orElse(timeout.toNanos() + " ns");
+        return run(Map.of(parameter, value, TIMEOUT, ownOrGiven));
+    }
+
+    private Result run(Map<String, String> changed) {
+        if (obstacle.get().isPresent()) {
+            return new Result(obstacle.get(), Map.of());
+        }
+        NestedInvocation.requireLauncher("Repeating a test");
+        Map<String, String> parameters = new HashMap<>(changed);
+        parameters.putAll(Map.of(IS_REPETITION, "true", "tidemark.evidence.directory", "off"));
+        Map<String, String> entries = new HashMap<>();
+        ClassLoader loader = classes.get();
+        synchronized (loader) {
+            Throwable failure;
+            try {
+                failure = new NestedTestRun(test, loader, parameters, entries::putAll).failure();
+            } catch (RuntimeException | LinkageError e) {
+                failure = e;
+            }
+            return new Result(Optional.ofNullable(failure).map(FailureMark::beginningOf), entries);
+        }
+    }
+}

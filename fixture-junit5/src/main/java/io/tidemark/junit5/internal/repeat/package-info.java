@@ -1,0 +1,14 @@
+/**
+ * Internal: checks that may repeat a test after it has ended. One finds the habit of the cluster with which a test fails,
+ * and one confirms the near misses of a test that has passed.
+ *
+ * <p>A repetition is a nested run with new clusters. It gets its task as configuration parameters, and is never repeated
+ * itself.
+ *
+ * <p>The objects belong to one test and are used by its thread.
+ */
+@NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
+package io.tidemark.junit5.internal.repeat;
+
+import org.jspecify.annotations.NullMarked;
