@@ -2,13 +2,13 @@ package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterWork;
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.clients.KafkaReaders;
 import io.tidemark.internal.clients.PartReader;
 import io.tidemark.internal.content.logged.RootCause;
 import io.tidemark.internal.modules.RegistryAccess;
 import io.tidemark.internal.support.json.JsonForms;
-import io.tidemark.internal.support.json.JsonReader;
-import io.tidemark.internal.support.json.JsonValue;
 import io.tidemark.internal.support.json.ObjectReading;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;

@@ -3,6 +3,8 @@ package io.tidemark.chaos.internal.replay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.ClusterService;
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.chaos.internal.engine.content.BinaryValues;
 import io.tidemark.chaos.internal.engine.content.DeadLetterForms;
 import io.tidemark.chaos.internal.engine.content.RecordFields;
@@ -25,8 +27,6 @@ import io.tidemark.chaos.internal.stores.SavedStores;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.habits.effects.Fields;
-import io.tidemark.internal.support.json.JsonReader;
-import io.tidemark.internal.support.json.JsonValue;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;

@@ -1,10 +1,10 @@
 package io.tidemark.internal.content.secrets;
 
-import io.tidemark.internal.support.json.JsonReader;
-import io.tidemark.internal.support.json.JsonValue;
-import io.tidemark.internal.support.json.JsonValue.JsonArray;
-import io.tidemark.internal.support.json.JsonValue.JsonObject;
-import io.tidemark.internal.support.json.JsonValue.JsonString;
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonArray;
+import io.tidemark.broker.text.JsonValue.JsonObject;
+import io.tidemark.broker.text.JsonValue.JsonString;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.io.File;

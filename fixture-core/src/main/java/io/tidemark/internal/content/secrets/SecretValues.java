@@ -2,8 +2,8 @@ package io.tidemark.internal.content.secrets;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.broker.text.JsonValue.JsonString;
 import io.tidemark.internal.support.html.Html;
-import io.tidemark.internal.support.json.JsonValue.JsonString;
 import java.net.URLEncoder;
 import java.util.Arrays;
 import java.util.Base64;

@@ -1,9 +1,10 @@
 package io.tidemark.internal.support.json;
 
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonArray;
+import io.tidemark.broker.text.JsonValue.JsonObject;
+import io.tidemark.broker.text.JsonValue.JsonString;
 import io.tidemark.internal.support.json.JacksonObject.Refusal;
-import io.tidemark.internal.support.json.JsonValue.JsonArray;
-import io.tidemark.internal.support.json.JsonValue.JsonObject;
-import io.tidemark.internal.support.json.JsonValue.JsonString;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;

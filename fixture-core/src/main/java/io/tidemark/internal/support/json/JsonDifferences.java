@@ -1,10 +1,12 @@
 package io.tidemark.internal.support.json;
 
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonArray;
+import io.tidemark.broker.text.JsonValue.JsonEither;
+import io.tidemark.broker.text.JsonValue.JsonObject;
+import io.tidemark.broker.text.JsonValue.JsonString;
 import io.tidemark.internal.support.html.Html;
-import io.tidemark.internal.support.json.JsonValue.JsonArray;
-import io.tidemark.internal.support.json.JsonValue.JsonEither;
-import io.tidemark.internal.support.json.JsonValue.JsonObject;
-import io.tidemark.internal.support.json.JsonValue.JsonString;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.Collections;

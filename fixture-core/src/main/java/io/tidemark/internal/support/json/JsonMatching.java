@@ -1,5 +1,6 @@
 package io.tidemark.internal.support.json;
 
+import io.tidemark.broker.text.JsonValue;
 import java.util.List;
 
 /**

@@ -1,12 +1,13 @@
 package io.tidemark.internal.support.json;
 
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonArray;
+import io.tidemark.broker.text.JsonValue.JsonLiteral;
+import io.tidemark.broker.text.JsonValue.JsonObject;
+import io.tidemark.broker.text.JsonValue.JsonString;
 import io.tidemark.internal.support.json.ClassShape.Kind;
 import io.tidemark.internal.support.json.ClassShape.Property;
 import io.tidemark.internal.support.json.JacksonObject.Refusal;
-import io.tidemark.internal.support.json.JsonValue.JsonArray;
-import io.tidemark.internal.support.json.JsonValue.JsonLiteral;
-import io.tidemark.internal.support.json.JsonValue.JsonObject;
-import io.tidemark.internal.support.json.JsonValue.JsonString;
 import io.tidemark.internal.support.json.UserJackson.RoundTrip;
 import java.util.ArrayList;
 import java.util.Comparator;

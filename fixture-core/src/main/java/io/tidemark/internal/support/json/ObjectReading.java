@@ -1,5 +1,7 @@
 package io.tidemark.internal.support.json;
 
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.internal.support.json.ClassShape.Kind;
 import io.tidemark.internal.support.json.JsonForms.Choice;
 import java.text.ParseException;

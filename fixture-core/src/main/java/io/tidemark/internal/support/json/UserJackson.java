@@ -1,5 +1,6 @@
 package io.tidemark.internal.support.json;
 
+import io.tidemark.broker.text.JsonReader;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
 import java.io.File;
 import java.lang.reflect.Array;
 import java.net.URL;

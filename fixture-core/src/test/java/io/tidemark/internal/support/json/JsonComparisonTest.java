@@ -3,10 +3,12 @@ package io.tidemark.internal.support.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.tidemark.internal.support.json.JsonValue.JsonArray;
-import io.tidemark.internal.support.json.JsonValue.JsonEither;
-import io.tidemark.internal.support.json.JsonValue.JsonLiteral;
-import io.tidemark.internal.support.json.JsonValue.JsonObject;
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonArray;
+import io.tidemark.broker.text.JsonValue.JsonEither;
+import io.tidemark.broker.text.JsonValue.JsonLiteral;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.List;

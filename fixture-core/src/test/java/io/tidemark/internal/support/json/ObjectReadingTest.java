@@ -8,6 +8,8 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;

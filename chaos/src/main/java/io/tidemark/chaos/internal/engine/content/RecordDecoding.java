@@ -3,9 +3,9 @@ package io.tidemark.chaos.internal.engine.content;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.ClusterService;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonString;
 import io.tidemark.chaos.internal.engine.result.Question;
-import io.tidemark.internal.support.json.JsonValue;
-import io.tidemark.internal.support.json.JsonValue.JsonString;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.tidemark.chaos.internal.numbered.readers;
 
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonArray;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.chaos.internal.numbered.twins.Rounds;
-import io.tidemark.internal.support.json.JsonReader;
-import io.tidemark.internal.support.json.JsonValue;
-import io.tidemark.internal.support.json.JsonValue.JsonArray;
-import io.tidemark.internal.support.json.JsonValue.JsonObject;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -2,6 +2,8 @@ package io.tidemark.chaos.internal.numbered.readers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.chaos.internal.engine.content.ObjectJson;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
@@ -9,8 +11,6 @@ import io.tidemark.chaos.internal.numbered.twins.Write;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.habits.effects.Fields;
-import io.tidemark.internal.support.json.JsonValue;
-import io.tidemark.internal.support.json.JsonValue.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,6 +2,7 @@ package io.tidemark.chaos.internal.numbered.readers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.OldRows;
 import io.tidemark.chaos.internal.engine.effects.Place;
@@ -17,7 +18,6 @@ import io.tidemark.chaos.internal.proxy.service.HttpCall;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.habits.effects.Fields;
 import io.tidemark.internal.habits.effects.Names;
-import io.tidemark.internal.support.json.JsonValue;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,14 +2,14 @@ package io.tidemark.chaos.internal.replay.report;
 
 import static java.util.Map.entry;
 
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonArray;
+import io.tidemark.broker.text.JsonValue.JsonLiteral;
+import io.tidemark.broker.text.JsonValue.JsonObject;
+import io.tidemark.broker.text.JsonValue.JsonString;
 import io.tidemark.chaos.internal.replay.comparison.Guarantee;
 import io.tidemark.chaos.internal.replay.comparison.Target;
-import io.tidemark.internal.support.json.JsonReader;
-import io.tidemark.internal.support.json.JsonValue;
-import io.tidemark.internal.support.json.JsonValue.JsonArray;
-import io.tidemark.internal.support.json.JsonValue.JsonLiteral;
-import io.tidemark.internal.support.json.JsonValue.JsonObject;
-import io.tidemark.internal.support.json.JsonValue.JsonString;
 import io.tidemark.requests.FaultKind;
 import java.net.URI;
 import java.text.ParseException;

@@ -3,10 +3,10 @@ package io.tidemark.chaos.internal.replay.report;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.internal.support.json.JsonReader;
-import io.tidemark.internal.support.json.JsonValue;
-import io.tidemark.internal.support.json.JsonValue.JsonArray;
-import io.tidemark.internal.support.json.JsonValue.JsonObject;
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonArray;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import java.io.InputStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

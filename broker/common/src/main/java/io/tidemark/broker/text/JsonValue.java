@@ -1,4 +1,4 @@
-package io.tidemark.internal.support.json;
+package io.tidemark.broker.text;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +10,7 @@ public sealed interface JsonValue {
     /** An object, with its fields in the order of the text. */
     record JsonObject(List<Map.Entry<String, JsonValue>> fields) implements JsonValue {
         /** Returns a new map of the fields, in their order. */
-        Map<String, JsonValue> byName() {
+        public Map<String, JsonValue> byName() {
             Map<String, JsonValue> byName = new LinkedHashMap<>();
             fields.forEach(field -> byName.put(field.getKey(), field.getValue()));
             return byName;

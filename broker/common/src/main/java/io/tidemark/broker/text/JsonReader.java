@@ -1,9 +1,9 @@
-package io.tidemark.internal.support.json;
+package io.tidemark.broker.text;
 
-import io.tidemark.internal.support.json.JsonValue.JsonArray;
-import io.tidemark.internal.support.json.JsonValue.JsonLiteral;
-import io.tidemark.internal.support.json.JsonValue.JsonObject;
-import io.tidemark.internal.support.json.JsonValue.JsonString;
+import io.tidemark.broker.text.JsonValue.JsonArray;
+import io.tidemark.broker.text.JsonValue.JsonLiteral;
+import io.tidemark.broker.text.JsonValue.JsonObject;
+import io.tidemark.broker.text.JsonValue.JsonString;
 import java.text.ParseException;
 import java.util.ArrayList;
 import java.util.HashSet;
