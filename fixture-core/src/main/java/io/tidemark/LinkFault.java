@@ -100,16 +100,4 @@ public final class LinkFault implements AutoCloseable {
     public String toString() {
         return name;
     }
-
-    /** @deprecated Use {@link #triggerCount()}. */
-    @Deprecated
-    public long strikes() {
-        return triggerCount();
-    }
-
-    /** @deprecated Use {@link #awaitTriggered}. */
-    @Deprecated
-    public LinkFault awaitStruck(Duration timeout) {
-        return awaitTriggered(timeout);
-    }
 }

@@ -148,12 +148,6 @@ public final class NodeDisk {
         return faults.triggerCount();
     }
 
-    /** @deprecated Use {@link #triggerCount()}. */
-    @Deprecated
-    public long strikes() {
-        return triggerCount();
-    }
-
     @Override
     public String toString() {
         return faults.toString();

@@ -326,16 +326,4 @@ public final class PartitionHandle {
     public String toString() {
         return topic + "-" + partition;
     }
-
-    /** @deprecated Use {@link #readCommittedRecords()} or {@link #committedRecords()}. */
-    @Deprecated
-    public List<ReplicaRecord> records(IsolationLevel isolation) {
-        return isolation == IsolationLevel.READ_COMMITTED ? readCommittedRecords() : committedRecords();
-    }
-
-    /** @deprecated Use {@link #producersIfPresent()}. */
-    @Deprecated
-    public Optional<List<ProducerState>> producersIfLed() {
-        return producersIfPresent();
-    }
 }

@@ -167,10 +167,4 @@ public final class TopicHandle {
     public String toString() {
         return name;
     }
-
-    /** @deprecated Use {@link #readCommittedRecords()} or {@link #committedRecords()}. */
-    @Deprecated
-    public List<ReplicaRecord> records(IsolationLevel isolation) {
-        return isolation == IsolationLevel.READ_COMMITTED ? readCommittedRecords() : committedRecords();
-    }
 }

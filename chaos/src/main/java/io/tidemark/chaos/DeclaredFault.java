@@ -134,10 +134,4 @@ public final class DeclaredFault {
                 + (times == 0 && isMaybe() ? ", which is allowed" : "")
                 + whom.get();
     }
-
-    /** @deprecated Use {@link #triggerCount()}. */
-    @Deprecated
-    public long struck() {
-        return triggerCount();
-    }
 }

@@ -267,28 +267,4 @@ public final class RequestFault implements AutoCloseable {
     public String toString() {
         return name;
     }
-
-    /** @deprecated Use {@link #triggerCount()}. */
-    @Deprecated
-    public long struck() {
-        return triggerCount();
-    }
-
-    /** @deprecated Use {@link #affectedRequests()}. */
-    @Deprecated
-    public List<RequestStrike> strikes() {
-        return affectedRequests().stream().map(RequestStrike::of).toList();
-    }
-
-    /** @deprecated Use {@link #awaitTriggered(Duration)}. */
-    @Deprecated
-    public RequestFault awaitStruck(Duration timeout) {
-        return awaitTriggered(timeout);
-    }
-
-    /** @deprecated Use {@link #awaitTriggered(long, Duration)}. */
-    @Deprecated
-    public RequestFault awaitStruck(long times, Duration timeout) {
-        return awaitTriggered(times, timeout);
-    }
 }

@@ -49,10 +49,4 @@ public record InjectionPoint(Type type, Class<?> rawType, AnnotatedElement annot
     public String toString() {
         return description;
     }
-
-    /** @deprecated Use {@link #annotationsOfType}. */
-    @Deprecated
-    public <A extends Annotation> List<A> allOf(Class<A> wanted) {
-        return annotationsOfType(wanted);
-    }
 }

@@ -42,10 +42,4 @@ public record OffsetCommit(
                         ? ", outside of any transaction"
                         : ", producer " + producerId + " epoch " + producerEpoch + " " + transactionOutcome);
     }
-
-    /** @deprecated Use {@link #transactionOutcome()}. */
-    @Deprecated
-    public TransactionOutcome fate() {
-        return transactionOutcome;
-    }
 }

@@ -180,12 +180,6 @@ public final class ReplicaRecord {
         return transactionOutcome;
     }
 
-    /** @deprecated Use {@link #transactionOutcome()}. */
-    @Deprecated
-    public TransactionOutcome fate() {
-        return transactionOutcome();
-    }
-
     /** Returns the key, or null if there is none. */
     public byte @Nullable [] key() {
         return key;

@@ -54,11 +54,7 @@ public record TimelineEvent(long timestampMs, Kind kind, String subject, String 
         /** A node has written a log line. */
         LOG,
         /** The test probably has a mistake, such as a setting that no client knows, or the history is incomplete. */
-        WARNING;
-
-        /** @deprecated Use {@link #TRIGGERED}. */
-        @Deprecated
-        public static final Kind STRIKE = TRIGGERED;
+        WARNING
     }
 
     public TimelineEvent(long timestampMs, Kind kind, String subject, String text) {

@@ -59,12 +59,6 @@ public sealed interface ConfigRule {
         return notEmpty(NONE);
     }
 
-    /** @deprecated No config has this rule. It accepts the name of one class, or nothing. */
-    @Deprecated
-    static ConfigRule onlyClass(String className) {
-        return new OnlyClass(className);
-    }
-
     /** Accepts the same values as another rule, except an empty list or a blank text. */
     static ConfigRule notEmpty(ConfigRule other) {
         return new NotEmpty(other);
@@ -243,17 +237,6 @@ public sealed interface ConfigRule {
                 }
             }
             return false;
-        }
-    }
-
-    /** @deprecated No config has this rule. It accepts the name of one class, or nothing. */
-    @Deprecated
-    record OnlyClass(String className) implements ConfigRule {
-        @Override
-        public @Nullable String broken(Object value) {
-            return value.equals("") || value.equals(className)
-                    ? null
-                    : className + " or nothing, because other classes are not loaded";
         }
     }
 

@@ -36,13 +36,6 @@ public record Finding(Kind kind, long number, String key, List<String> evidence)
          * consumers.
          */
         ABORTED_VISIBLE,
-        /**
-         * Is never reported: an offset outside the transaction of its output is no violation by itself.
-         *
-         * @deprecated the harm that it does is {@link #LOST} or {@link #DUPLICATED}
-         */
-        @Deprecated
-        OFFSETS_APART,
         /** There is no output in time, and the application has not gone past the input record. */
         UNPROCESSED,
         /** There is an output that {@link ExactlyOnce#outputs} does not expect, or that undisturbed input does not have. */

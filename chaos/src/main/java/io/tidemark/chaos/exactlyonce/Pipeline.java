@@ -147,12 +147,6 @@ public interface Pipeline {
             clientConfig = new RoutedConfig(clientConfig, RoutedConfig.routesOf(clientConfig));
         }
 
-        /** @deprecated Pass the settings of the clients too. */
-        @Deprecated
-        public Instance(int number, String bootstrapServers, String input, String output, String group) {
-            this(number, bootstrapServers, input, output, group, Map.of("bootstrap.servers", bootstrapServers));
-        }
-
         /**
          * Returns the address that the instance must use in place of the real one of a TCP service. Each request to it is
          * then a point at which the instance can be killed, and a kill cuts these connections too. Thread-safe.

@@ -88,19 +88,7 @@ public record History(
             @Nullable String key,
             String value,
             SendOutcome outcome,
-            String why) {
-        /** @deprecated Use {@link #outcome()}. */
-        @Deprecated
-        public SendOutcome told() {
-            return outcome;
-        }
-
-        /** @deprecated Use {@link #answerStep()}. */
-        @Deprecated
-        public long toldStep() {
-            return answerStep;
-        }
-    }
+            String why) {}
 
     /**
      * A poll that returned records.
@@ -141,14 +129,4 @@ public record History(
      * A partition that a process read to its end, from its first offset at that time; {@code endOffset} is exclusive.
      */
     public record LogEnd(String process, String partition, long startOffset, long endOffset) {}
-
-    /** @deprecated Use {@link SendOutcome}, whose constants these are. */
-    @Deprecated
-    public static final class Told {
-        public static final SendOutcome OK = SendOutcome.OK;
-        public static final SendOutcome FAILED = SendOutcome.FAILED;
-        public static final SendOutcome INDETERMINATE = SendOutcome.INDETERMINATE;
-
-        private Told() {}
-    }
 }

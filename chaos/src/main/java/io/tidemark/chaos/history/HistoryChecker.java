@@ -38,12 +38,6 @@ public final class HistoryChecker {
         this.allowances = allowances;
     }
 
-    /** @deprecated Use {@link #HistoryChecker(AllowedAnomalies)}. */
-    @Deprecated
-    public HistoryChecker(Allowances allowances) {
-        this(new AllowedAnomalies(allowances.transactionsVersion(), allowances.compacted(), allowances.otherWriters()));
-    }
-
     /** Checks a history. The same history always gets the same verdict. */
     public HistoryVerdict check(History history) {
         HistoryIndex index = new HistoryIndex(history);

@@ -528,16 +528,4 @@ public enum FaultType {
                 .orElseThrow(() -> new IllegalArgumentException("Unknown action [" + text + "]; expected one of "
                         + Arrays.stream(values()).map(FaultType::text).collect(Collectors.joining(", "))));
     }
-
-    /** @deprecated Use {@link #text()}. */
-    @Deprecated
-    public String verb() {
-        return text();
-    }
-
-    /** @deprecated Use {@link #severity()}. */
-    @Deprecated
-    public FaultSeverity harm() {
-        return severity();
-    }
 }

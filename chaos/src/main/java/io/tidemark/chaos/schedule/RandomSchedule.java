@@ -249,22 +249,4 @@ public final class RandomSchedule {
     private long about(long ms) {
         return Math.max(1, ms / 2 + random.nextLong(ms + 1));
     }
-
-    /** @deprecated Use {@link #allowDataLoss()}. */
-    @Deprecated
-    public RandomSchedule beyond() {
-        return allowDataLoss();
-    }
-
-    /** @deprecated Use {@link #maxDisabledBrokers}. */
-    @Deprecated
-    public RandomSchedule brokersAtOnce(int most) {
-        return maxDisabledBrokers(most);
-    }
-
-    /** @deprecated Use {@link #maxPassingFaults}. */
-    @Deprecated
-    public RandomSchedule passingAtOnce(int most) {
-        return maxPassingFaults(most);
-    }
 }

@@ -72,12 +72,6 @@ public record Schedule(List<Step> steps) {
                     + faultType.text()
                     + arguments.stream().map(argument -> " " + argument).collect(Collectors.joining());
         }
-
-        /** @deprecated Use {@link #faultType()}. */
-        @Deprecated
-        public FaultType deed() {
-            return faultType;
-        }
     }
 
     /** Starts a schedule whose steps are given one by one. */
@@ -147,11 +141,5 @@ public record Schedule(List<Step> steps) {
     @Override
     public String toString() {
         return steps.stream().map(step -> step + "\n").collect(Collectors.joining());
-    }
-
-    /** @deprecated Use {@link #stepsBeyondSurvivable()}. */
-    @Deprecated
-    public List<String> excesses() {
-        return stepsBeyondSurvivable();
     }
 }

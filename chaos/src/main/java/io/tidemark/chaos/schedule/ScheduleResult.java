@@ -58,12 +58,6 @@ public record ScheduleResult(List<PlayedStep> done) {
                             ? ", triggered " + times + (times == 1 ? " time" : " times")
                             : ", impossible: " + impossible);
         }
-
-        /** @deprecated Use {@link #triggerCount()}. */
-        @Deprecated
-        public long struck() {
-            return triggerCount();
-        }
     }
 
     /** Returns how often each kind of action was triggered. Actions that never were are not in the map. */
@@ -79,11 +73,5 @@ public record ScheduleResult(List<PlayedStep> done) {
     @Override
     public String toString() {
         return done.stream().map(one -> one + "\n").collect(Collectors.joining());
-    }
-
-    /** @deprecated Use {@link #triggerCounts()}. */
-    @Deprecated
-    public Map<FaultType, Long> strikes() {
-        return triggerCounts();
     }
 }

@@ -87,12 +87,6 @@ public interface Disk {
     /** Forces a folder, which makes the creation, renaming and deletion of its entries durable. */
     void forceDirectory(Path directory) throws IOException;
 
-    /** @deprecated Returns null, and does not run the reads. Run them on the calling thread. */
-    @Deprecated
-    default @Nullable BackgroundRead readInBackground(BackgroundRead.Reads reads) {
-        return null;
-    }
-
     /**
      * Returns the limits on the names in a folder.
      *

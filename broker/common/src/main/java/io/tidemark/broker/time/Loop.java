@@ -39,26 +39,6 @@ public interface Loop {
      */
     default void onClockPush(Runnable task) {}
 
-    /** @deprecated A loop is always awake. Run the task directly. */
-    @Deprecated
-    default void whenAwake(Runnable task) {
-        task.run();
-    }
-
-    /** @deprecated A loop is always awake. Use {@link #schedule}. */
-    @Deprecated
-    default Timer scheduleWhenAwake(long delayMs, Runnable task) {
-        return schedule(delayMs, task);
-    }
-
-    /** @deprecated Has no effect, because a loop is always awake. */
-    @Deprecated
-    default void onWakeUp(Runnable task) {}
-
-    /** @deprecated Has no effect, because a loop is always awake. */
-    @Deprecated
-    default void keepAwake() {}
-
     /**
      * Runs work that may block for long (a force, a compaction, a deletion) outside the loop, and passes its outcome to
      * {@code done} on the loop. On the loop only. Work with the same {@code lane} runs in order, one piece at a time;

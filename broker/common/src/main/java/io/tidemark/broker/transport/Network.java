@@ -7,7 +7,6 @@ import io.tidemark.broker.types.KafkaPrincipal;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The network door of one node. All calls are made on the node's loop, and all callbacks run there. */
@@ -49,16 +48,6 @@ public interface Network {
     interface Link {
         /** Sends a frame and takes ownership of its buffers. A frame for a closed link is dropped silently. */
         void send(OutboundFrame frame);
-
-        /** @deprecated Use {@link #send}. */
-        @Deprecated
-        default void sendWithNext(OutboundFrame frame) {
-            send(frame);
-        }
-
-        /** @deprecated Has no effect, because a link has one request in progress. */
-        @Deprecated
-        default void readAhead(Predicate<ByteBuf> accepts) {}
 
         /** Sets whether further frames are read from the peer. Used for back-pressure, like Kafka's muted channels. */
         void readable(boolean readable);

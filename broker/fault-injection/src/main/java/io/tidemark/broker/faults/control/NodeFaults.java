@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -99,12 +98,6 @@ public final class NodeFaults {
     /** Wraps the node's host so that faults apply to its links and requests. */
     public NodeHost wrap(NodeHost real, int connectTimeoutMs) {
         return links.on(nodeId, wrapDoor(real, SenderNames.CLIENT_IDS), connectTimeoutMs);
-    }
-
-    /** @deprecated Use {@link #wrap(NodeHost, int)}; the health of the cluster has no effect. */
-    @Deprecated
-    public NodeHost wrap(NodeHost real, int connectTimeoutMs, BooleanSupplier isClusterHealthy) {
-        return wrap(real, connectTimeoutMs);
     }
 
     /**
