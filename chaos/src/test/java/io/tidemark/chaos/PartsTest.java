@@ -52,8 +52,7 @@ class PartsTest {
         }
 
         assertThat(uses)
-                .as(
-                        "uses of internal types, of which only one is in a released signature; extend io.tidemark.chaos.internal.frameworks instead")
-                .containsExactly("SpringReplays.java io.tidemark.chaos.internal.replay.ReplayedApplication");
+                .as("uses of internal types; extend io.tidemark.chaos.internal.frameworks instead")
+                .isEmpty();
     }
 }

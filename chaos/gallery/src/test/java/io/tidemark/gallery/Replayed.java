@@ -2,8 +2,8 @@ package io.tidemark.gallery;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.exactlyonce.TestReplays;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
+import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.TestRecording;
 import io.tidemark.chaos.internal.replay.comparison.Guarantee;
 import io.tidemark.chaos.internal.replay.comparison.Guarantees.Finding;

@@ -7,6 +7,7 @@ import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
 import io.tidemark.chaos.exactlyonce.Finding;
+import io.tidemark.chaos.exactlyonce.InjectedFaults;
 import io.tidemark.chaos.exactlyonce.OpenQuestion;
 import io.tidemark.requests.ClientFault;
 import java.nio.file.Files;
@@ -75,16 +76,12 @@ class VerdictsIT {
 
         if (hasMistake && KnownMiss.ALL.containsKey(pair) && verdict.conclusion() == Conclusion.HOLDS) {
             // It was put to the test all the same. KnownMissesIT shows that only the layout has hidden the mistake.
-            assertThat(ReleasedTrials.injectedIn(verdict))
-                    .as("%s", verdict)
-                    .containsAnyElementsOf(ReleasedTrials.of(pair).only(fault).names());
+            assertThat(InjectedFaults.in(verdict)).as("%s", verdict).contains(fault);
             return;
         }
         String name = "%s, %s, seed %d".formatted(pair, form, seed);
         if (!hasMistake) {
             assertThat(verdict.conclusion()).as("%s: %s", name, verdict).isEqualTo(Conclusion.HOLDS);
-            ReleasedTrials released = ReleasedTrials.of(pair);
-            assertHasTrials(IS_SHORT ? released.only(fault) : released, verdict, pair, seed);
         } else if (pair == Pair.RESET_TO_LATEST) {
             // If it skips every record of the new partition, it commits no offset there.
             assertThat(verdict.kinds())
@@ -98,22 +95,6 @@ class VerdictsIT {
             }
         } else {
             assertThat(verdict.kinds()).as("%s: %s", name, verdict).contains(pair.damage);
-        }
-    }
-
-    /** A trial that the timing of the run has moved, or kept from its step, must still run when a test names it. */
-    private static void assertHasTrials(ReleasedTrials released, ExactlyOnceVerdict verdict, Pair pair, long seed)
-            throws Exception {
-        released.assertPlannedIn(verdict);
-        for (String trial : released.names()) {
-            if (!ReleasedTrials.injectedIn(verdict).contains(trial)) {
-                ExactlyOnceVerdict alone =
-                        judge(pair, "correct", seed, "one-trial", (cluster, database) -> pair.test(cluster, database)
-                                .onlyTrial(trial));
-                assertThat(ReleasedTrials.injectedIn(alone.assertHolds()))
-                        .as("%s", alone)
-                        .contains(trial);
-            }
         }
     }
 

@@ -32,7 +32,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -824,7 +823,7 @@ public final class ExactlyOnce {
                 script.play(new ExactlyOnceRun(cluster, run));
             }
             VerdictRun.Result result = run.finish(ReportFiles.currentTest());
-            return ExactlyOnceVerdict.of(result.report(), Optional.of(result.shown()));
+            return new ExactlyOnceVerdict(result.report(), result.shown());
         }
     }
 

@@ -5,9 +5,7 @@ import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.Finding.Kind;
 import io.tidemark.chaos.internal.engine.report.Redaction;
 import io.tidemark.chaos.internal.engine.report.ReportFailure;
-import io.tidemark.chaos.internal.engine.report.ReportLines;
 import io.tidemark.chaos.internal.engine.report.ReportText;
-import io.tidemark.chaos.internal.engine.result.Gap;
 import io.tidemark.chaos.internal.engine.result.Mistake;
 import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.chaos.internal.engine.result.Violation;
@@ -28,37 +26,40 @@ import java.util.stream.Collectors;
  * verdict.assertHolds();
  * assertThat(verdict.kinds()).as(verdict.report()).isEmpty();
  * }</pre>
- *
- * @param summary the seed and the numbers of input and output records, then what was tried and what was not
- * @param kills how often an instance of the application was killed
- * @param killsAtWork how many of these kills interrupted work in progress: the instance was at a step of
- *     processing records.
- * @param findings all violations of exactly-once processing
- * @param unknown input records whose outcome is unknown, and what the run has not shown, one line each
  */
 @ApiStatus.Stable
-public record ExactlyOnceVerdict(
-        String summary, int kills, int killsAtWork, List<Finding> findings, List<String> unknown) {
+public final class ExactlyOnceVerdict {
     private static final int MOST_OF_A_KIND = 3;
     private static final int MOST_NUMBERS = 30;
 
-    public ExactlyOnceVerdict {
-        findings = List.copyOf(findings);
-        unknown = ReportLines.copyOf(unknown);
+    final Report result;
+    private final Report shown;
+
+    /** @param shown the result with the short names of the steps, as a failure shows it */
+    ExactlyOnceVerdict(Report result, Report shown) {
+        this.result = result;
+        this.shown = shown;
     }
 
-    static ExactlyOnceVerdict of(Report result) {
-        return of(result, Optional.empty());
+    /** Returns the seed and the numbers of input and output records, then what was tried and what was not. */
+    public String summary() {
+        String summary = ReportText.summary(result);
+        return result.hasDisturbingTrial() ? summary : summary.replace("\n  tried:", "\n  only input was tried:");
     }
 
-    /** @param brief the result as a short failure shows it; empty if the failure has the whole report */
-    static ExactlyOnceVerdict of(Report result, Optional<Report> brief) {
-        return new ExactlyOnceVerdict(
-                ReportLines.summaryOf(result),
-                result.kills(),
-                result.killsAtWork(),
-                findingsOf(result.violations()),
-                new ReportLines(ReportText.unknown(result), result, brief));
+    /** Returns how often an instance of the application was killed. */
+    public int kills() {
+        return result.kills();
+    }
+
+    /** Returns how many of the kills interrupted work in progress: the instance was at a step of processing records. */
+    public int killsAtWork() {
+        return result.killsAtWork();
+    }
+
+    /** Returns the input records whose outcome is unknown, and what the run has not shown, one line each. */
+    public List<String> unknown() {
+        return List.copyOf(ReportText.unknown(result));
     }
 
     private static List<Finding> findingsOf(List<Violation> violations) {
@@ -67,52 +68,39 @@ public record ExactlyOnceVerdict(
                 .toList();
     }
 
-    /** Returns the report if it tells causes apart, and a test has not copied the verdict with other findings. */
-    private Optional<Report> byCause() {
-        return Optional.of(ReportLines.reportOf(unknown))
-                .filter(report -> report.namesMistakes()
-                        && findingsOf(report.violations()).equals(findings));
-    }
-
     /**
      * Returns BROKEN if there is a finding, SHOWN_NOTHING if a question is open, no fault could be injected into the writes of
      * the output or the run had to end early, INDETERMINATE if the outcome of an input record is unknown, and HOLDS otherwise.
      */
     public Conclusion conclusion() {
-        return ReportLines.reportOf(unknown).conclusion(!findings.isEmpty(), wasDisturbed());
-    }
-
-    private boolean knowsWhyNotShown() {
-        return !ReportLines.reportOf(unknown).gaps(Gap.Kind.NOT_SHOWN).isEmpty();
-    }
-
-    private boolean wasDisturbed() {
-        return killsAtWork > 0 || ReportLines.hasDisturbingTrial(summary, unknown);
+        return result.conclusion();
     }
 
     /** Returns the page of this verdict; empty if none was written, as with {@code tidemark.evidence.directory=off}. */
     public Optional<Path> page() {
-        return ReportLines.pageOf(summary, unknown).map(page -> Path.of(URI.create(page)));
+        return Optional.of(result.page()).filter(page -> !page.isEmpty()).map(page -> Path.of(URI.create(page)));
     }
 
-    /**
-     * Returns what only the owner of the application can judge, and the test has not allowed. A verdict that a test has built from
-     * lists of its own has none.
-     */
+    /** Returns what only the owner of the application can judge, and the test has not allowed. */
     public List<OpenQuestion> questions() {
-        return ReportLines.reportOf(unknown).questions().stream()
+        return result.questions().stream()
                 .map(one -> new OpenQuestion(one.seen(), one.text(), one.difference()))
                 .toList();
     }
 
     /** Returns the kinds of findings, each once. */
     public List<Kind> kinds() {
-        return findings.stream().map(Finding::kind).distinct().sorted().toList();
+        return findings().stream().map(Finding::kind).distinct().sorted().toList();
+    }
+
+    /** Returns all violations of exactly-once processing. */
+    public List<Finding> findings() {
+        return findingsOf(result.violations());
     }
 
     /** Returns the findings of one kind. */
     public List<Finding> findings(Kind kind) {
-        return findings.stream().filter(finding -> finding.kind() == kind).toList();
+        return findings().stream().filter(finding -> finding.kind() == kind).toList();
     }
 
     /**
@@ -124,40 +112,8 @@ public record ExactlyOnceVerdict(
      *     lines, and leaves the rest to the page. Without a page, it contains {@link #report()}
      */
     public ExactlyOnceVerdict assertHolds() {
-        // A test may have copied the verdict with other findings or kills.
-        Optional<Report> brief = ReportLines.briefOf(unknown)
-                .filter(report -> !report.passes() && equals(of(ReportLines.reportOf(unknown))));
-        if (brief.isPresent()) {
-            throw new AssertionError(ReportFailure.message(brief.get(), this::report));
-        }
-        if (conclusion() == Conclusion.BROKEN) {
-            throw new AssertionError("\nExpecting each record to be processed as promised, but:\n\n" + report());
-        }
-        if (conclusion() == Conclusion.SHOWN_NOTHING && !questions().isEmpty()) {
-            throw new AssertionError(
-                    "\nExpecting every write of the application to be accounted for, but:\n\n" + report());
-        }
-        if (conclusion() == Conclusion.SHOWN_NOTHING && wasDisturbed()) {
-            throw new AssertionError(
-                    "\nExpecting the application to be put to the test. No record was lost or repeated, but:\n\n"
-                            + report());
-        }
-        if (conclusion() == Conclusion.SHOWN_NOTHING && kills == 0 && knowsWhyNotShown()) {
-            throw new AssertionError(
-                    "\nExpecting the application to be put to the test, but no fault was tried:\n\n" + report());
-        }
-        if (conclusion() == Conclusion.SHOWN_NOTHING) {
-            throw new AssertionError("""
-
-                    Expecting the application to be killed in the middle of its work, but none of %d kills did that, \
-                    so this test does not show how it behaves after a crash.
-                    - Leave kills(n) at its default, or set it above 0.
-                    - Connect its clients to instance.bootstrapServers(): a kill cuts only these connections.
-                    - With toSink(...), connect it to instance.jdbcUrl(...) or instance.addressOf(...), or run it as \
-                    a process: Pipeline.process(Main.class, arguments). Otherwise \
-                    it could still write to its sink while it is closed, which a crashed process cannot.
-
-                    %s""".formatted(kills, report()));
+        if (!result.passes()) {
+            throw new AssertionError(ReportFailure.message(shown, this::report));
         }
         return this;
     }
@@ -165,13 +121,13 @@ public record ExactlyOnceVerdict(
     private StringBuilder head() {
         StringBuilder text = new StringBuilder(conclusion().toString())
                 .append(": ")
-                .append(summary.lines().findFirst().orElse(""))
+                .append(summary().lines().findFirst().orElse(""))
                 .append("\n  killed ")
-                .append(kills)
+                .append(kills())
                 .append(" times, ")
-                .append(killsAtWork)
+                .append(killsAtWork())
                 .append(" of them in the middle of its work\n");
-        List<Mistake> mistakes = byCause().map(Report::mistakes).orElse(List.of());
+        List<Mistake> mistakes = result.namesMistakes() ? result.mistakes() : List.of();
         if (mistakes.isEmpty()) {
             Arrays.stream(Kind.values()).forEach(kind -> append(text, findings(kind), MOST_OF_A_KIND));
         }
@@ -214,13 +170,14 @@ public record ExactlyOnceVerdict(
      */
     public String report() {
         StringBuilder text = head();
+        List<String> unknown = unknown();
         if (!unknown.isEmpty()) {
             text.append("  unknown (").append(unknown.size()).append(")\n");
             unknown.stream()
                     .limit(MOST_NUMBERS)
                     .forEach(line -> text.append("    ").append(line).append('\n'));
         }
-        summary.lines().skip(1).forEach(line -> text.append(line).append('\n'));
+        summary().lines().skip(1).forEach(line -> text.append(line).append('\n'));
         return Redaction.inMessage(text.toString());
     }
 

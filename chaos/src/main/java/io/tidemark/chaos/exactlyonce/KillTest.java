@@ -148,7 +148,7 @@ public final class KillTest {
         } finally {
             threads.shutdownNow();
         }
-        return KillVerdict.of(runs.publish(), List.copyOf(findings.values()));
+        return new KillVerdict(runs.publish(), findings.values());
     }
 
     /** Plays the runs that no other thread has taken, and returns the findings by the order in which their runs began. */

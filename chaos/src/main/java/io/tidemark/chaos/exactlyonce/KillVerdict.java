@@ -1,13 +1,12 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.internal.engine.report.Redaction;
-import io.tidemark.chaos.internal.engine.report.ReportLines;
 import io.tidemark.chaos.internal.engine.result.Gap;
 import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.chaos.internal.engine.result.TrialResult;
 import io.tidemark.requests.ClientFault;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,30 +18,36 @@ import java.util.stream.Stream;
  * verdict.assertHolds();
  * assertThat(verdict.findings()).isEmpty();
  * }</pre>
- *
- * @param kills the kills that were tried, for example {@code killed after OFFSET_COMMIT 1}
- * @param findings the failures of the test, in the order of the kills that led to them
- * @param leftOut the kills that were not tried, with the reasons
  */
 @ApiStatus.Stable
-public record KillVerdict(List<String> kills, List<AssertionError> findings, List<String> leftOut) {
-    public KillVerdict {
-        kills = List.copyOf(kills);
-        findings = List.copyOf(findings);
-        leftOut = ReportLines.copyOf(leftOut);
+public final class KillVerdict {
+    private final Report result;
+    private final List<AssertionError> findings;
+
+    KillVerdict(Report result, Collection<AssertionError> findings) {
+        this.result = result;
+        this.findings = List.copyOf(findings);
     }
 
-    static KillVerdict of(Report report, List<AssertionError> findings) {
-        Stream<String> leftOut = Stream.concat(
-                report.gaps(Gap.Kind.NOT_TRIED).stream().map(Gap::why),
-                report.gaps(Gap.Kind.NOT_SHOWN).stream().map(gap -> ReportLines.NOTHING_SHOWN + gap.why()));
-        return new KillVerdict(
-                report.trials().stream()
-                        .filter(TrialResult::wasInjected)
-                        .map(TrialResult::name)
-                        .toList(),
-                findings,
-                new ReportLines(leftOut.toList(), report));
+    /** Returns the kills that were tried, for example {@code killed after OFFSET_COMMIT 1}. */
+    public List<String> kills() {
+        return result.trials().stream()
+                .filter(TrialResult::wasInjected)
+                .map(TrialResult::name)
+                .toList();
+    }
+
+    /** Returns the failures of the test, in the order of the kills that led to them. */
+    public List<AssertionError> findings() {
+        return findings;
+    }
+
+    /** Returns the kills that were not tried, with the reasons. */
+    public List<String> leftOut() {
+        return Stream.concat(
+                        result.gaps(Gap.Kind.NOT_TRIED).stream().map(Gap::why),
+                        result.gaps(Gap.Kind.NOT_SHOWN).stream().map(gap -> "nothing shown: " + gap.why()))
+                .toList();
     }
 
     /**
@@ -58,7 +63,7 @@ public record KillVerdict(List<String> kills, List<AssertionError> findings, Lis
             findings.forEach(failure::addSuppressed);
             throw failure;
         }
-        if (ReportLines.reportOf(leftOut).conclusion(false, !kills.isEmpty()) == Conclusion.SHOWN_NOTHING) {
+        if (kills().isEmpty() || !result.gaps(Gap.Kind.NOT_SHOWN).isEmpty()) {
             throw new AssertionError("\nExpecting the application to be put to the test, but:\n\n" + report());
         }
         return this;
@@ -69,21 +74,19 @@ public record KillVerdict(List<String> kills, List<AssertionError> findings, Lis
         StringBuilder text = new StringBuilder()
                 .append(findings.size())
                 .append(" of ")
-                .append(kills.size())
+                .append(kills().size())
                 .append(" kills changed the result\n");
         findings.forEach(
                 finding -> text.append("  ").append(finding.getMessage()).append('\n'));
-        leftOut.forEach(reason -> text.append("  left out: ").append(reason).append('\n'));
+        leftOut().forEach(reason -> text.append("  left out: ").append(reason).append('\n'));
         return Redaction.inMessage(text.toString())
                 + Stream.of(ClientFault.values())
-                        .filter(kind -> ReportLines.reportOf(leftOut).trials().stream()
+                        .filter(kind -> result.trials().stream()
                                 .noneMatch(trial ->
                                         trial.wasInjected() && trial.label().kind() == kind))
                         .map(ClientFault::name)
                         .collect(Collectors.joining(", ", "  not tried: ", "\n"))
-                + (ReportLines.reportOf(leftOut).page().isEmpty()
-                        ? ""
-                        : "  page: " + ReportLines.reportOf(leftOut).page() + "\n");
+                + (result.page().isEmpty() ? "" : "  page: " + result.page() + "\n");
     }
 
     @Override

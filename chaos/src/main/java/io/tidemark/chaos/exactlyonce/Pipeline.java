@@ -2,13 +2,15 @@ package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.internal.engine.instances.H2Server;
-import io.tidemark.chaos.internal.engine.instances.RoutedConfig;
+import io.tidemark.chaos.internal.engine.instances.Routes;
 import io.tidemark.chaos.internal.engine.run.RunScope;
 import io.tidemark.chaos.internal.proxy.sql.JdbcUrl;
 import java.io.File;
 import java.net.InetSocketAddress;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -124,27 +126,78 @@ public interface Pipeline {
         return ProcessPipeline.ofCommand(builder);
     }
 
-    /**
-     * The configuration of an instance.
-     *
-     * @param number the number of the instance, from 0; it stays the same after a restart
-     * @param bootstrapServers the address for all Kafka clients of the instance, different after each start. A kill
-     *     cuts only the connections to this address, and to those from {@link #addressOf}
-     * @param input the topic to read
-     * @param output the topic to write; empty if the application writes to a sink
-     * @param group the consumer group; empty if the test sets none
-     * @param clientConfig the settings with which the clients of the instance connect: this address and, in a cluster
-     *     with security, the login of its first user
-     */
-    record Instance(
-            int number,
-            String bootstrapServers,
-            String input,
-            String output,
-            String group,
-            Map<String, String> clientConfig) {
-        public Instance {
-            clientConfig = new RoutedConfig(clientConfig, RoutedConfig.routesOf(clientConfig));
+    /** The configuration of an instance. Immutable. */
+    final class Instance {
+        private final int number;
+        private final String bootstrapServers;
+        private final String input;
+        private final String output;
+        private final String group;
+        private final Map<String, String> clientConfig;
+        final Routes routes;
+
+        /** Creates an instance for a pipeline that the test starts itself. It reaches all services at their real addresses. */
+        public Instance(
+                int number,
+                String bootstrapServers,
+                String input,
+                String output,
+                String group,
+                Map<String, String> clientConfig) {
+            this(number, bootstrapServers, input, output, group, clientConfig, Routes.DIRECT);
+        }
+
+        Instance(
+                int number,
+                String bootstrapServers,
+                String input,
+                String output,
+                String group,
+                Map<String, String> clientConfig,
+                Routes routes) {
+            this.number = number;
+            this.bootstrapServers = bootstrapServers;
+            this.input = input;
+            this.output = output;
+            this.group = group;
+            this.clientConfig = Collections.unmodifiableMap(new TreeMap<>(clientConfig));
+            this.routes = routes;
+        }
+
+        /** Returns the number of the instance, from 0. It stays the same after a restart. */
+        public int number() {
+            return number;
+        }
+
+        /**
+         * Returns the address for all Kafka clients of the instance, which is different after each start. A kill cuts only the
+         * connections to this address, and to those from {@link #addressOf}.
+         */
+        public String bootstrapServers() {
+            return bootstrapServers;
+        }
+
+        /** Returns the topic to read. */
+        public String input() {
+            return input;
+        }
+
+        /** Returns the topic to write; empty if the application writes to a sink. */
+        public String output() {
+            return output;
+        }
+
+        /** Returns the consumer group; empty if the test sets none. */
+        public String group() {
+            return group;
+        }
+
+        /**
+         * Returns the settings with which the clients of the instance connect: {@link #bootstrapServers()} and, in a cluster with
+         * security, the login of its first user.
+         */
+        public Map<String, String> clientConfig() {
+            return clientConfig;
         }
 
         /**
@@ -186,7 +239,7 @@ public interface Pipeline {
                         "A service needs a name, a host and a port from 1 to 65535, but got [" + name + "] at [" + host
                                 + ":" + port + "]");
             }
-            return RoutedConfig.routesOf(clientConfig).addressOf(name, host, port);
+            return routes.addressOf(name, host, port);
         }
 
         /**
@@ -209,18 +262,15 @@ public interface Pipeline {
          * @throws IllegalArgumentException if the URL has no host, like that of another embedded database
          */
         public String jdbcUrl(String name, String url) {
-            String served = RoutedConfig.routesOf(clientConfig)
-                    .scope()
+            String served = routes.scope()
                     .filter(RunScope::findsServices)
                     .map(scope -> H2Server.serve(scope, H2Server.lasting(url)))
                     .orElse(url);
-            String rerouted = RoutedConfig.routesOf(clientConfig).acceptsEmbedded() && H2Server.isEmbedded(url)
+            String rerouted = routes.acceptsEmbedded() && H2Server.isEmbedded(url)
                     ? url
                     : JdbcUrl.rerouted(name, served, (host, port) -> addressOf(name, host, port));
-            RoutedConfig.routesOf(clientConfig).onDatabase(name, rerouted, null, null);
-            return RoutedConfig.routesOf(clientConfig).avoidsTls(name)
-                    ? JdbcUrl.withoutOptionalTls(rerouted)
-                    : rerouted;
+            routes.onDatabase(name, rerouted, null, null);
+            return routes.avoidsTls(name) ? JdbcUrl.withoutOptionalTls(rerouted) : rerouted;
         }
 
         /** Returns all but the login, which contains a password. */

@@ -3,7 +3,7 @@ package io.tidemark.chaos.exactlyonce;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAddresses;
 import io.tidemark.chaos.internal.engine.instances.Bypasses;
-import io.tidemark.chaos.internal.engine.instances.RoutedConfig;
+import io.tidemark.chaos.internal.engine.instances.Routes;
 import io.tidemark.chaos.internal.engine.instances.WatchedInstance;
 import io.tidemark.chaos.internal.engine.result.Coverage;
 import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
@@ -24,7 +24,7 @@ record PipelineProgram(Pipeline pipeline, Optional<WatchedInstance> watched) imp
         static final Work UNKNOWN = new Work("", "", "");
     }
 
-    private record Routed(RunScope run, Gateway gateway, DatabaseLogins logins) implements RoutedConfig.Routes {
+    private record Routed(RunScope run, Gateway gateway, DatabaseLogins logins) implements Routes {
         @Override
         public InetSocketAddress addressOf(String name, String host, int port) {
             InetSocketAddress proxy = gateway.addressOf(name, host, port);
@@ -99,11 +99,7 @@ record PipelineProgram(Pipeline pipeline, Optional<WatchedInstance> watched) imp
 
     /** Returns an instance that connects without a gateway. */
     static Program direct(
-            Cluster cluster,
-            int number,
-            RoutedConfig.Routes routes,
-            Pipeline.Factory pipelines,
-            WatchedInstance watched) {
+            Cluster cluster, int number, Routes routes, Pipeline.Factory pipelines, WatchedInstance watched) {
         return new PipelineProgram(
                 watched.call(() ->
                         pipelines.create(instance(cluster, cluster.bootstrapServers(), number, Work.UNKNOWN, routes))),
@@ -111,16 +107,11 @@ record PipelineProgram(Pipeline pipeline, Optional<WatchedInstance> watched) imp
     }
 
     private static Pipeline.Instance instance(
-            Cluster cluster, String bootstrapServers, int number, Work work, RoutedConfig.Routes routes) {
+            Cluster cluster, String bootstrapServers, int number, Work work, Routes routes) {
         Map<String, String> clientConfig = new TreeMap<>(cluster.clientConfig());
         clientConfig.put("bootstrap.servers", bootstrapServers);
         return new Pipeline.Instance(
-                number,
-                bootstrapServers,
-                work.input(),
-                work.output(),
-                work.group(),
-                new RoutedConfig(clientConfig, routes));
+                number, bootstrapServers, work.input(), work.output(), work.group(), clientConfig, routes);
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.chaos.internal.engine.instances.RoutedConfig;
+import io.tidemark.chaos.internal.engine.instances.Routes;
 import io.tidemark.chaos.internal.engine.instances.WatchedInstance;
 import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
 import io.tidemark.chaos.internal.engine.run.Program;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * The instances that a test without faults has started, as a replay needs them. They reach Kafka directly. While the test is
  * recorded, they reach other services through a gateway, because only their requests show the login to Redis. Thread-safe.
  */
-final class StartedPipelines implements ReplayedApplication, RoutedConfig.Routes, AutoCloseable {
+final class StartedPipelines implements ReplayedApplication, Routes, AutoCloseable {
     private final RunScope ownScope;
     private final Deployment deployment;
     private final StartedApplications all;
@@ -152,7 +152,7 @@ final class StartedPipelines implements ReplayedApplication, RoutedConfig.Routes
     @Override
     public List<Program.Factory> factories(RunScope scope, DatabaseLogins ofReplay) {
         return pipelines.stream()
-                .map(factory -> TestReplays.programsOf(factory, scope, ofReplay))
+                .map(factory -> PipelineAccess.programsOf(factory, scope, ofReplay))
                 .toList();
     }
 
@@ -170,7 +170,8 @@ final class StartedPipelines implements ReplayedApplication, RoutedConfig.Routes
         @Override
         public void close() {
             for (Pipeline.Factory factory : pipelines) {
-                deployment.start(TestReplays.programsOf(factory, ownScope, routes), number -> direct(number, factory));
+                deployment.start(
+                        PipelineAccess.programsOf(factory, ownScope, routes), number -> direct(number, factory));
             }
         }
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.chaos.internal.engine.injection.Cure;
-import io.tidemark.chaos.internal.engine.report.ReportLines;
 import io.tidemark.chaos.internal.engine.result.Cause;
 import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.engine.result.Mistake;
@@ -218,6 +217,6 @@ class EveryCauseIT extends Bookshop {
     }
 
     private static Report reportOf(ExactlyOnceVerdict verdict) {
-        return ReportLines.reportOf(verdict.unknown());
+        return verdict.result;
     }
 }

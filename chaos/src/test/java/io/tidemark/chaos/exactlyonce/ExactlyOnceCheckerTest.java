@@ -319,17 +319,6 @@ class ExactlyOnceCheckerTest {
     }
 
     @Test
-    void copyOfAVerdictKeepsWhatItsRunHasNotShown() {
-        coverage.notShown("a producer beside the gateway");
-        ExactlyOnceVerdict original = verdict();
-
-        assertThat(new ExactlyOnceVerdict("", 1, 1, original.findings(), original.unknown()).conclusion())
-                .isEqualTo(Conclusion.SHOWN_NOTHING);
-        assertThat(new ExactlyOnceVerdict("", 1, 1, List.of(), List.of()).conclusion())
-                .isEqualTo(Conclusion.HOLDS);
-    }
-
-    @Test
     void offsetOfAnAbortedTransactionDoesNotCount() {
         input(0, InputFate.THERE);
         out(0, 0, 6, TransactionOutcome.COMMITTED);
@@ -349,8 +338,7 @@ class ExactlyOnceCheckerTest {
         assertThat(verdict().conclusion()).isEqualTo(Conclusion.SHOWN_NOTHING);
         assertThatThrownBy(() -> verdict().assertHolds())
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContainingAll(
-                        "none of 3 kills did that", "instance.bootstrapServers()", "Pipeline.process(");
+                .hasMessageContainingAll("The application was not put to the test.", "killed 3 times, 0 of them");
     }
 
     @Test
@@ -404,9 +392,8 @@ class ExactlyOnceCheckerTest {
 
         assertThatThrownBy(() -> verdict().assertHolds())
                 .isInstanceOf(AssertionError.class)
-                .hasMessage("""
-
-                Expecting each record to be processed as promised, but:
+                .hasMessageEndingWith("""
+                No page was written, so the details follow.
 
                 BROKEN: seed 42
                   killed 3 times, 2 of them in the middle of its work
@@ -465,7 +452,8 @@ class ExactlyOnceCheckerTest {
     }
 
     private ExactlyOnceVerdict verdict() {
-        return ExactlyOnceVerdict.of(check());
+        Report report = check();
+        return new ExactlyOnceVerdict(report, report);
     }
 
     private Promise promise() {

@@ -14,7 +14,6 @@ import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the message with which {@code verify()} fails. */
@@ -26,7 +25,7 @@ class VerifyFailureTest {
     private ExactlyOnceVerdict verdict(String page, Violation... violations) {
         coverage.notChecked("static fields", "they survive a kill");
         Report report = coverage.report("seed 1", 1, 1, List.of(violations)).withPage(page);
-        return ExactlyOnceVerdict.of(report, Optional.of(report));
+        return new ExactlyOnceVerdict(report, report);
     }
 
     private Violation harm(Damage damage, String what, String trialName, String mistake, String... places) {
@@ -109,16 +108,5 @@ class VerifyFailureTest {
         assertThatThrownBy(verdict::assertHolds)
                 .hasMessageStartingWith("BROKEN: The output of the application has losses.")
                 .hasMessageContainingAll("offset 12", "they survive a kill");
-    }
-
-    @Test
-    void copyWithOtherFindingsIsJudgedByThem() {
-        ExactlyOnceVerdict verdict = verdict(PAGE, harm(Damage.LOST, "has no output", "an error", "skip"));
-        List<Finding> other = List.of(new Finding(Finding.Kind.REORDERED, 9, "", List.of()));
-
-        assertThatThrownBy(new ExactlyOnceVerdict(verdict.summary(), 1, 1, other, verdict.unknown())::assertHolds)
-                .message()
-                .contains("REORDERED")
-                .doesNotContain("LOST");
     }
 }

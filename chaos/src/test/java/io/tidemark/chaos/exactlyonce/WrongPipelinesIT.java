@@ -212,7 +212,7 @@ class WrongPipelinesIT {
             Runnable afterwards,
             List<Kind> kinds)
             throws Exception {
-        ExactlyOnceVerdict verdict = new ExactlyOnceVerdict("no seed", 0, 0, List.of(), List.of());
+        ExactlyOnceVerdict verdict = null;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             String name = "run-" + runs.incrementAndGet();
             on.createTopic(name + "-in", topic -> topic.partitions(2));

@@ -7,9 +7,9 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.exactlyonce.TestReplays;
+import io.tidemark.chaos.exactlyonce.PipelineAccess;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
-import io.tidemark.chaos.internal.engine.instances.RoutedConfig;
+import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.TestRecording;
 import io.tidemark.chaos.internal.replay.report.BurstResult;
 import io.tidemark.chaos.internal.replay.report.TestResult;
@@ -166,10 +166,7 @@ final class RealShop {
             Cluster cluster = isOfTest()
                     ? own
                     : FieldSupport.extraction()
-                            .fieldValue(
-                                    "gateway.all.cluster",
-                                    Cluster.class,
-                                    RoutedConfig.routesOf(instance.clientConfig()));
+                            .fieldValue("gateway.all.cluster", Cluster.class, PipelineAccess.routesOf(instance));
             asOracle(() -> runs.onStart(cluster));
             RealShopBackend backend = new RealShopBackend(shop, instance, server, service);
             thread = new Thread(() -> run(backend), "generated-shop");

@@ -1,8 +1,8 @@
 package io.tidemark.spring;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.chaos.exactlyonce.TestReplays;
-import io.tidemark.chaos.internal.replay.ReplayedApplication;
+import io.tidemark.chaos.internal.frameworks.TestApplication;
+import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.junit5.internal.frameworks.SpringContexts;
 import java.util.Optional;
 
@@ -22,9 +22,9 @@ import java.util.Optional;
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class SpringReplays implements TestReplays.Framework {
     @Override
-    public Optional<ReplayedApplication> applicationOf(Object test) {
+    public Optional<TestApplication> applicationOf(Object test) {
         return SpringContexts.isSpringTest(test.getClass())
-                ? Optional.of(ReplayedContext.of(test.getClass()).asReplayed())
+                ? Optional.of(ReplayedContext.of(test.getClass()))
                 : Optional.empty();
     }
 }

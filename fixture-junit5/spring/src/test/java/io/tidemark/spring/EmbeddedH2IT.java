@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.internal.engine.instances.RoutedConfig;
+import io.tidemark.chaos.exactlyonce.RoutedInstances;
+import io.tidemark.chaos.internal.engine.instances.Routes;
 import io.tidemark.chaos.internal.engine.run.RunScope;
 import io.tidemark.junit5.KafkaCluster;
 import java.net.InetSocketAddress;
@@ -104,18 +105,17 @@ class EmbeddedH2IT {
     }
 
     private static Pipeline.Instance instance(RunScope run, Set<String> routed) {
-        return new Pipeline.Instance(
-                0, run.cluster().bootstrapServers(), "", "", "", new RoutedConfig(Map.of(), new RoutedConfig.Routes() {
-                    @Override
-                    public InetSocketAddress addressOf(String name, String host, int port) {
-                        routed.add(name);
-                        return new InetSocketAddress(host, port);
-                    }
+        return RoutedInstances.of(run.cluster().bootstrapServers(), "", Map.of(), new Routes() {
+            @Override
+            public InetSocketAddress addressOf(String name, String host, int port) {
+                routed.add(name);
+                return new InetSocketAddress(host, port);
+            }
 
-                    @Override
-                    public Optional<RunScope> scope() {
-                        return Optional.of(run);
-                    }
-                }));
+            @Override
+            public Optional<RunScope> scope() {
+                return Optional.of(run);
+            }
+        });
     }
 }

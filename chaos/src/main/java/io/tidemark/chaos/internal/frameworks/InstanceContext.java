@@ -1,8 +1,9 @@
 package io.tidemark.chaos.internal.frameworks;
 
 import io.tidemark.chaos.exactlyonce.Pipeline;
+import io.tidemark.chaos.exactlyonce.PipelineAccess;
 import io.tidemark.chaos.internal.engine.instances.Bypasses;
-import io.tidemark.chaos.internal.engine.instances.RoutedConfig;
+import io.tidemark.chaos.internal.engine.instances.Routes;
 import io.tidemark.chaos.internal.engine.instances.ScheduledTasks;
 import io.tidemark.chaos.internal.proxy.BackOffClock;
 import java.net.InetSocketAddress;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What a verdict or a replay tells the framework of one instance, and wants to know from it. Thread-safe. */
 public final class InstanceContext {
-    private final RoutedConfig.Routes routes;
+    private final Routes routes;
 
     /** Shortens the pauses between the attempts at a record, during an outage. */
     public interface RetryPauses {
@@ -51,12 +52,12 @@ public final class InstanceContext {
         }
     }
 
-    private InstanceContext(RoutedConfig.Routes routes) {
+    private InstanceContext(Routes routes) {
         this.routes = routes;
     }
 
     public static InstanceContext of(Pipeline.Instance instance) {
-        return new InstanceContext(RoutedConfig.routesOf(instance.clientConfig()));
+        return new InstanceContext(PipelineAccess.routesOf(instance));
     }
 
     /** Returns nothing if a test has created the instance by hand. */

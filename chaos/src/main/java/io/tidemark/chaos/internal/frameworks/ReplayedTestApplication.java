@@ -1,6 +1,6 @@
 package io.tidemark.chaos.internal.frameworks;
 
-import io.tidemark.chaos.exactlyonce.TestReplays;
+import io.tidemark.chaos.exactlyonce.PipelineAccess;
 import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
 import io.tidemark.chaos.internal.engine.run.Program;
 import io.tidemark.chaos.internal.engine.run.RunScope;
@@ -37,7 +37,7 @@ record ReplayedTestApplication(TestApplication application) implements ReplayedA
 
     @Override
     public List<Program.Factory> factories(RunScope scope, DatabaseLogins logins) {
-        return List.of(TestReplays.programsOf(application.pipelines(), scope, logins));
+        return List.of(PipelineAccess.programsOf(application.pipelines(), scope, logins));
     }
 
     private record Saved(SavedStores stores) implements TestApplication.Stores {

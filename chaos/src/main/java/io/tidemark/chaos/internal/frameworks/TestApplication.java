@@ -1,7 +1,6 @@
 package io.tidemark.chaos.internal.frameworks;
 
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.internal.replay.ReplayedApplication;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +36,4 @@ public interface TestApplication {
 
     /** Returns what starts a new instance. */
     Pipeline.Factory pipelines();
-
-    /** Returns it as the service {@code TestReplays.Framework} has to. */
-    default ReplayedApplication asReplayed() {
-        return new ReplayedTestApplication(this);
-    }
 }

@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.exactlyonce.TestReplays;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
+import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.comparison.Guarantee;
 import io.tidemark.chaos.internal.replay.comparison.Guarantees.Finding;
 import io.tidemark.chaos.internal.replay.comparison.Target;

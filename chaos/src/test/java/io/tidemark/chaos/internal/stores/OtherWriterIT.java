@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.exactlyonce.TestReplays;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
+import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.TestRecording;
 import io.tidemark.internal.modules.TestReplayer;
 import io.tidemark.requests.FaultKind;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
-import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.internal.engine.instances.RoutedConfig;
+import io.tidemark.chaos.exactlyonce.RoutedInstances;
+import io.tidemark.chaos.internal.engine.instances.Routes;
 import io.tidemark.chaos.internal.engine.run.RunScope;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -51,7 +51,7 @@ class InstanceEndIT {
     }
 
     private InstanceProcess processAt(String gateway, boolean isReplayed) {
-        RoutedConfig.Routes routes = new RoutedConfig.Routes() {
+        Routes routes = new Routes() {
             @Override
             public InetSocketAddress addressOf(String name, String host, int port) {
                 return new InetSocketAddress(host, port);
@@ -62,8 +62,7 @@ class InstanceEndIT {
                 return Optional.of(scope);
             }
         };
-        InstanceProcess process = new InstanceProcess(
-                new Pipeline.Instance(0, gateway, "", "", "", new RoutedConfig(Map.of(), routes)), isReplayed);
+        InstanceProcess process = new InstanceProcess(RoutedInstances.of(gateway, "", Map.of(), routes), isReplayed);
         process.watch(context);
         return process;
     }

@@ -2,7 +2,7 @@ package io.tidemark.spring.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.chaos.internal.engine.instances.RoutedConfig;
+import io.tidemark.chaos.internal.engine.instances.Routes;
 import io.tidemark.chaos.internal.proxy.BackOffClock;
 import java.net.InetSocketAddress;
 import java.util.Optional;
@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The properties of an application up to commit f6130230 that no other test sets. Add to them; never remove. */
 class ReleasedPropertiesTest {
-    private record WithShortBackOffs() implements RoutedConfig.Routes {
+    private record WithShortBackOffs() implements Routes {
         @Override
         public InetSocketAddress addressOf(String name, String host, int port) {
             return InetSocketAddress.createUnresolved(host, port);

@@ -1,7 +1,7 @@
 package io.tidemark.spring.internal;
 
-import io.tidemark.chaos.exactlyonce.Pipeline;
-import io.tidemark.chaos.internal.engine.instances.RoutedConfig;
+import io.tidemark.chaos.exactlyonce.RoutedInstances;
+import io.tidemark.chaos.internal.engine.instances.Routes;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
@@ -31,7 +31,7 @@ final class WiredContext extends AnnotationConfigApplicationContext {
     SharedDatabases databases;
 
     String input = "orders";
-    RoutedConfig.Routes routesOfRun = RoutedConfig.Routes.DIRECT;
+    Routes routesOfRun = Routes.DIRECT;
 
     /** Returns a type by its name in Spring Boot 3 or 4. */
     static Class<?> bootType(String module, String name) {
@@ -68,7 +68,7 @@ final class WiredContext extends AnnotationConfigApplicationContext {
         ConfigurationPropertySources.attach(getEnvironment());
         Wiring.addTo(
                 this,
-                new Pipeline.Instance(0, GATEWAY, input, "", "", new RoutedConfig(login, routesOfRun)),
+                RoutedInstances.of(GATEWAY, input, login, routesOfRun),
                 (name, host, port) -> {
                     routes.add(name + " " + port);
                     return InetSocketAddress.createUnresolved(host, port + 1);

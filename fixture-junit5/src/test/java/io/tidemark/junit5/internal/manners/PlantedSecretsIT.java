@@ -7,10 +7,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
-import io.tidemark.chaos.exactlyonce.KillVerdict;
+import io.tidemark.chaos.exactlyonce.Verdicts;
 import io.tidemark.chaos.internal.engine.report.ReportFiles;
 import io.tidemark.chaos.internal.engine.result.Coverage;
 import io.tidemark.chaos.internal.engine.result.Damage;
+import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.internal.content.secrets.Secrets;
@@ -162,20 +163,21 @@ class PlantedSecretsIT {
             Coverage coverage = new Coverage();
             coverage.setAside(planted());
             coverage.notChecked(planted(), planted());
+            coverage.notTried(planted(), planted());
+            coverage.unknown(planted());
             Violation lost = new Violation(Damage.LOST, 7, planted(), "", text, List.of(planted()), List.of(planted()));
+            Report report = coverage.report(planted(), 1, 1, List.of(lost));
 
-            Path page = Path.of(URI.create(ReportFiles.publish(
-                            ReportFiles.currentTest(), coverage.report(planted(), 1, 1, List.of(lost)), Secrets.UNKNOWN)
+            Path page = Path.of(URI.create(ReportFiles.publish(ReportFiles.currentTest(), report, Secrets.UNKNOWN)
                     .page()));
-            var finding = new io.tidemark.chaos.exactlyonce.Finding(
-                    io.tidemark.chaos.exactlyonce.Finding.Kind.LOST, 7, lost.key(), lost.evidence());
+            ExactlyOnceVerdict verdict = Verdicts.of(report);
 
             assertClean(
                     Files.readString(page),
                     Files.readString(Path.of(page.toString().replace(".html", ".md"))),
-                    new ExactlyOnceVerdict(planted(), 1, 1, List.of(finding), List.of(planted())).report(),
-                    new KillVerdict(List.of(), List.of(new AssertionError(text)), List.of(planted())).report());
-            assertThat(finding.key()).contains(MARK);
+                    verdict.report(),
+                    Verdicts.ofKills(report, new AssertionError(text)).report());
+            assertThat(verdict.findings().get(0).key()).contains(MARK);
         }
     }
 

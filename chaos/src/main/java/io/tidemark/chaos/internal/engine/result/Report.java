@@ -42,14 +42,10 @@ public record Report(
     }
 
     public Conclusion conclusion() {
-        return conclusion(!violations.isEmpty(), killsAtWork > 0 || hasDisturbingTrial());
-    }
-
-    /** Concludes with the findings and the kills of a verdict, which a test may have copied with other ones. */
-    public Conclusion conclusion(boolean hasFindings, boolean wasDisturbed) {
-        if (hasFindings) {
+        if (!violations.isEmpty()) {
             return Conclusion.BROKEN;
         }
+        boolean wasDisturbed = killsAtWork > 0 || hasDisturbingTrial();
         if (!wasDisturbed || !gaps(Gap.Kind.NOT_SHOWN).isEmpty()) {
             return Conclusion.SHOWN_NOTHING;
         }
