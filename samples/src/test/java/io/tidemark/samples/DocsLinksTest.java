@@ -45,8 +45,12 @@ class DocsLinksTest {
     @Test
     void everyRelativeLinkLeadsToAFileAndAHeading() throws IOException {
         List<Path> pages = new ArrayList<>(DocsTest.pages());
-        for (String page :
-                List.of("ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md", ".ci/released/compatibility.md")) {
+        for (String page : List.of(
+                "ARCHITECTURE.md",
+                "CHANGELOG.md",
+                "CONTRIBUTING.md",
+                "EXTENDING.md",
+                ".ci/released/compatibility.md")) {
             pages.add(DocsTest.ROOT.resolve(page));
         }
         for (String folder : List.of(

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * A line of {@code accepted.txt}: a difference that stays.
  *
- * @param row the first cell of its row in {@code departures.md}
+ * @param row the first cell of its row in {@code departures.md} or {@code unusual-requests.md}
  * @param request is found in the {@linkplain Request#toString() text} of a request
  * @param signature matches a {@linkplain Difference#between signature}, or {@link #NOT_SENT}
  */

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 
 /**
- * Runs the README's Spring test. Its name ends with {@code Test}, so that a reader's {@code mvn test} finds it. It is nested, so that
+ * Runs the Spring test of {@code frameworks.md}. Its name ends with {@code Test}, so that a reader's {@code mvn test} finds it. It is nested, so that
  * Failsafe runs it here, where it shares the application and the cluster of {@link BillingApplicationIT}.
  */
-class ReadmeIT {
+class BillingAfterAnErrorIT {
     @Nested
-    // docs: spring in the readme
+    // docs: spring
     @SpringBootTest(properties = "spring.kafka.consumer.auto-offset-reset=earliest")
     @KafkaCluster(
             brokers = 3,

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 
 /** Tests that each order is billed once, even if a broker is killed. */
-// docs: spring
 @SpringBootTest(properties = "spring.kafka.consumer.auto-offset-reset=earliest")
 @KafkaCluster(
         brokers = 3,
@@ -31,4 +30,3 @@ class BillingApplicationIT {
         assertThat(cluster.group("billing")).eventually().hasNoLag();
     }
 }
-// docs: end
