@@ -63,8 +63,7 @@ public final class Main {
         Cluster cluster = starting.join();
         // Its threads keep the process running.
         ClusterApi api = new ClusterApi(cluster, options.clientListener());
-        ControlServer server = ControlServer.start(options.httpHost(), options.httpPort(), api);
-        System.out.println("control.url=" + server.url());
+        System.out.println("control.url=" + ControlServer.start(options.httpHost(), options.httpPort(), api));
         cluster.services().all().forEach(service -> new TreeMap<>(service.clientConfig())
                 .forEach((name, value) -> System.out.println(name + "=" + value.replace("\n", "\\n"))));
         cluster.services().find(ClusterPage.class).ifPresent(page -> System.out.println("page.url=" + page.address()));

@@ -1,15 +1,13 @@
 package io.tidemark.standalone;
 
 import io.tidemark.broker.text.UserText;
+import io.tidemark.internal.support.http.Parameters;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Map;
 
 /**
  * An HTTP request.
@@ -18,30 +16,14 @@ import java.util.TreeMap;
  * @param parameters the parameters in its query
  * @param body is read only by a request that has a text
  */
-record Request(String method, List<String> path, SortedMap<String, String> parameters, InputStream body) {
+record Request(String method, List<String> path, Map<String, String> parameters, InputStream body) {
     private static final int MOST_BYTES = 8_192;
 
     static Request of(String method, URI uri, InputStream body) {
-        SortedMap<String, String> parameters = new TreeMap<>();
-        String query = uri.getRawQuery();
-        if (query != null) {
-            for (String parameter : query.split("&", -1)) {
-                String[] parts = parameter.split("=", 2);
-                parameters.put(decoded(parts[0]), parts.length > 1 ? decoded(parts[1]) : "");
-            }
-        }
         List<String> path = Arrays.stream(uri.getPath().split("/"))
                 .filter(part -> !part.isEmpty())
                 .toList();
-        return new Request(method, path, parameters, body);
-    }
-
-    private static String decoded(String text) {
-        try {
-            return URLDecoder.decode(text, StandardCharsets.UTF_8);
-        } catch (IllegalArgumentException e) {
-            throw RequestException.invalid("The query has [" + text + "], which is no valid encoding of a text");
-        }
+        return new Request(method, path, Parameters.last(uri.getRawQuery()), body);
     }
 
     /** Reads the body. */

@@ -1,20 +1,15 @@
 package io.tidemark.internal.content.security;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpHandler;
-import com.sun.net.httpserver.HttpServer;
-import io.tidemark.internal.support.http.HttpGuard;
+import io.tidemark.internal.support.http.GuardedServer;
+import io.tidemark.internal.support.http.Parameters;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.Executors;
 import java.util.function.BiPredicate;
 
 /**
@@ -32,31 +27,35 @@ final class TokenServer implements AutoCloseable {
     private static final int OK = 200;
     private static final int BAD_REQUEST = 400;
     private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
     private static final int TOO_LARGE = 413;
     private static final int UNAVAILABLE = 503;
     private static final int MAX_BODY_BYTES = 64 * 1024;
 
-    private final HttpServer server;
-    private final HttpGuard guard = new HttpGuard();
+    private final GuardedServer server;
     private final TokenIssuer issuer;
     private final BiPredicate<String, String> isPassword;
     private volatile boolean isIssuing = true;
 
-    private TokenServer(HttpServer server, BiPredicate<String, String> isPassword) {
+    private TokenServer(GuardedServer server, BiPredicate<String, String> isPassword) {
         this.server = server;
         this.isPassword = isPassword;
-        this.issuer =
-                TokenIssuer.create("http://localhost:" + server.getAddress().getPort());
+        this.issuer = TokenIssuer.create("http://localhost:" + server.port());
     }
 
     /** @param isPassword returns true for a user and the right password */
     static TokenServer start(BiPredicate<String, String> isPassword) {
         try {
-            HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+            GuardedServer http =
+                    new GuardedServer("oauth", GuardedServer.LOOPBACK, 0, null, Executors::newSingleThreadExecutor);
             TokenServer server = new TokenServer(http, isPassword);
-            http.createContext(TOKEN_PATH, server.guarded(server::onTokenRequest));
-            http.createContext(KEYS_PATH, server.guarded(exchange -> answer(exchange, OK, server.issuer.keySet())));
-            http.start();
+            http.start(
+                    Map.of(
+                            TOKEN_PATH,
+                            server::onTokenRequest,
+                            KEYS_PATH,
+                            exchange -> answer(exchange, OK, server.issuer.keySet())),
+                    (exchange, reason) -> refuse(exchange, FORBIDDEN, reason));
             System.getProperties().merge(ALLOWED_URLS, server.tokenUrl(), (urls, added) -> urls + "," + added);
             return server;
         } catch (IOException e) {
@@ -82,28 +81,16 @@ final class TokenServer implements AutoCloseable {
         return issuer() + KEYS_PATH;
     }
 
-    private HttpHandler guarded(HttpHandler handler) {
-        return exchange -> {
-            String refusal = guard.refusal(exchange);
-            if (refusal == null) {
-                handler.handle(exchange);
-            } else {
-                refuse(exchange, HttpGuard.FORBIDDEN, refusal);
-            }
-        };
-    }
-
     /** Issues a token to a client that proves its name by a password (RFC 6749, section 4.4). */
     private void onTokenRequest(HttpExchange exchange) throws IOException {
-        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES);
-        // A client reads the error only after it has sent everything.
-        if (exchange.getRequestBody().transferTo(OutputStream.nullOutputStream()) > 0) {
+        byte[] body = exchange.getRequestBody().readNBytes(MAX_BODY_BYTES + 1);
+        if (body.length > MAX_BODY_BYTES) {
             refuse(exchange, TOO_LARGE, "The request has more than " + MAX_BODY_BYTES + " bytes");
             return;
         }
         Map<String, String> form;
         try {
-            form = form(new String(body, StandardCharsets.UTF_8));
+            form = Parameters.last(new String(body, StandardCharsets.UTF_8));
         } catch (IllegalArgumentException e) {
             refuse(exchange, BAD_REQUEST, "The form has a % without two hexadecimal digits; write it as %25");
             return;
@@ -145,18 +132,6 @@ final class TokenServer implements AutoCloseable {
         }
     }
 
-    private static Map<String, String> form(String text) {
-        Map<String, String> fields = new LinkedHashMap<>();
-        for (String field : text.split("&")) {
-            int sign = field.indexOf('=');
-            if (sign > 0) {
-                fields.put(
-                        field.substring(0, sign), URLDecoder.decode(field.substring(sign + 1), StandardCharsets.UTF_8));
-            }
-        }
-        return fields;
-    }
-
     /** Answers with an error whose description has only the characters that RFC 6749 allows in it. */
     private static void refuse(HttpExchange exchange, int status, String why) throws IOException {
         String description = why.replaceAll("[^ -~]|[\"\\\\]", "?");
@@ -164,11 +139,7 @@ final class TokenServer implements AutoCloseable {
     }
 
     private static void answer(HttpExchange exchange, int status, String json) throws IOException {
-        byte[] body = json.getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", "application/json");
-        exchange.sendResponseHeaders(status, body.length);
-        exchange.getResponseBody().write(body);
-        exchange.close();
+        GuardedServer.send(exchange, status, "application/json", json.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Stops the server and removes its address from the system property. */
@@ -179,7 +150,7 @@ final class TokenServer implements AutoCloseable {
             String others = without(String.valueOf(urls), tokenUrl());
             return others.isEmpty() ? null : others;
         });
-        server.stop(0);
+        server.close();
     }
 
     private static String without(String urls, String removed) {

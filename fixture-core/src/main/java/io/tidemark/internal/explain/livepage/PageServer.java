@@ -2,45 +2,42 @@ package io.tidemark.internal.explain.livepage;
 
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
 import io.tidemark.ClusterPage;
 import io.tidemark.internal.support.html.Html;
-import io.tidemark.internal.support.http.HttpGuard;
+import io.tidemark.internal.support.http.GuardedServer;
+import io.tidemark.internal.support.http.Parameters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Serves a live page on the loopback address. Every path begins with a random token. Thread-safe. */
 final class PageServer implements ClusterPage {
     static final String NAME = "live page";
 
-    private static final String LOOPBACK = "127.0.0.1";
+    private static final String NO_TOKEN = "Open the whole address that Tidemark has printed, with its token.";
     private static final String POLICY = "default-src 'none'; script-src 'self'; connect-src 'self'; img-src data:;"
             + " style-src 'self' 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
     private static final int TOKEN_BYTES = 16;
     private static final int THREADS = 12;
-    private static final int STOP_SECONDS = 2;
 
-    private final HttpServer server;
-    private final HttpGuard guard = new HttpGuard();
+    /** How long the close waits for a button. A button may wait for a node until the cluster has stopped that node. */
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+    private final GuardedServer server;
     private final LivePage page;
     private final String root;
     private final AtomicBoolean isClosed = new AtomicBoolean();
-    private final ExecutorService threads;
 
     private record Answer(int status, String type, String text) {
         static Answer of(String type, String text) {
@@ -52,26 +49,24 @@ final class PageServer implements ClusterPage {
         }
     }
 
-    private PageServer(HttpServer server, LivePage page) {
+    private PageServer(GuardedServer server, LivePage page) {
         byte[] token = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(token);
         this.server = server;
         this.page = page;
         this.root = "/" + HexFormat.of().formatHex(token) + "/";
-        String threadName = "tidemark-page-" + server.getAddress().getPort();
-        this.threads = Executors.newFixedThreadPool(THREADS, task -> new Thread(task, threadName));
     }
 
     static PageServer start(LivePage page) {
         try {
-            HttpServer http = HttpServer.create(new InetSocketAddress(InetAddress.getByName(LOOPBACK), 0), 0);
+            GuardedServer http = new GuardedServer(
+                    "page", GuardedServer.LOOPBACK, 0, null, threads -> Executors.newFixedThreadPool(THREADS, threads));
             PageServer started = new PageServer(http, page);
-            http.setExecutor(started.threads);
-            http.createContext("/", started::handle);
-            http.start();
+            http.start(Map.of("/", started::handle), started::refuse);
             return started;
         } catch (IOException e) {
-            throw new UncheckedIOException("Cannot serve the live page at " + LOOPBACK + ": " + e.getMessage(), e);
+            throw new UncheckedIOException(
+                    "Cannot serve the live page at " + GuardedServer.LOOPBACK + ": " + e.getMessage(), e);
         }
     }
 
@@ -82,25 +77,27 @@ final class PageServer implements ClusterPage {
 
     @Override
     public URI address() {
-        return URI.create("http://" + LOOPBACK + ":" + server.getAddress().getPort() + root);
+        return URI.create(server.url() + root);
     }
 
     private void handle(HttpExchange exchange) throws IOException {
-        try (exchange) {
-            String refusal = hasToken(exchange)
-                    ? guard.refusal(exchange)
-                    : "Open the whole address that Tidemark has printed, with its token.";
-            Answer answer = refusal == null ? answer(exchange) : Answer.error(HttpGuard.FORBIDDEN, refusal);
-            Headers headers = exchange.getResponseHeaders();
-            headers.set("Content-Type", "text/" + answer.type() + "; charset=utf-8");
-            headers.set("Content-Security-Policy", POLICY);
-            headers.set("X-Content-Type-Options", "nosniff");
-            headers.set("Referrer-Policy", "no-referrer");
-            headers.set("Cache-Control", "no-store");
-            byte[] body = answer.text().getBytes(StandardCharsets.UTF_8);
-            exchange.sendResponseHeaders(answer.status(), body.length);
-            exchange.getResponseBody().write(body);
-        }
+        send(
+                exchange,
+                hasToken(exchange) ? answer(exchange) : Answer.error(HttpURLConnection.HTTP_FORBIDDEN, NO_TOKEN));
+    }
+
+    private void refuse(HttpExchange exchange, String reason) throws IOException {
+        send(exchange, Answer.error(HttpURLConnection.HTTP_FORBIDDEN, hasToken(exchange) ? reason : NO_TOKEN));
+    }
+
+    private static void send(HttpExchange exchange, Answer answer) throws IOException {
+        Headers headers = exchange.getResponseHeaders();
+        headers.set("Content-Security-Policy", POLICY);
+        headers.set("X-Content-Type-Options", "nosniff");
+        headers.set("Referrer-Policy", "no-referrer");
+        headers.set("Cache-Control", "no-store");
+        byte[] body = answer.text().getBytes(StandardCharsets.UTF_8);
+        GuardedServer.send(exchange, answer.status(), "text/" + answer.type() + "; charset=utf-8", body);
     }
 
     private boolean hasToken(HttpExchange exchange) {
@@ -131,28 +128,13 @@ final class PageServer implements ClusterPage {
 
     /** Returns a parameter of the query; an empty text if it is missing. */
     private static String parameter(URI uri, String name) {
-        return Arrays.stream(Objects.requireNonNullElse(uri.getRawQuery(), "").split("&", -1))
-                .filter(pair -> pair.startsWith(name + "="))
-                .map(pair -> URLDecoder.decode(pair.substring(name.length() + 1), StandardCharsets.UTF_8))
-                .findFirst()
-                .orElse("");
+        return Parameters.last(uri.getRawQuery()).getOrDefault(name, "");
     }
 
     @Override
     public void close() {
-        if (isClosed.getAndSet(true)) {
-            return;
-        }
-        server.stop(0);
-        threads.shutdown();
-        try {
-            if (!threads.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-                // A button still waits for a node, at most until the cluster has stopped it.
-                threads.shutdownNow();
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
+        if (!isClosed.getAndSet(true)) {
+            server.closeWithin(CLOSE_TIMEOUT);
             page.close();
         }
     }

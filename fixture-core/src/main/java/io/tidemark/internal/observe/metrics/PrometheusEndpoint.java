@@ -1,18 +1,15 @@
 package io.tidemark.internal.observe.metrics;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import io.tidemark.internal.support.http.HttpGuard;
-import io.tidemark.internal.support.http.HttpPorts;
+import io.tidemark.internal.support.http.GuardedServer;
 import io.tidemark.state.MetricSample;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +22,11 @@ public final class PrometheusEndpoint implements AutoCloseable {
     private static final String PATH = "/metrics";
     private static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
     private static final int OK = 200;
+    private static final int FORBIDDEN = 403;
     private static final int UNAVAILABLE = 503;
 
     private final Supplier<List<MetricSample>> samples;
-    private @Nullable HttpServer server;
+    private @Nullable GuardedServer server;
 
     public PrometheusEndpoint(Supplier<List<MetricSample>> samples) {
         this.samples = samples;
@@ -42,42 +40,36 @@ public final class PrometheusEndpoint implements AutoCloseable {
      * @throws UncheckedIOException if the port is in use
      */
     public synchronized URI start(int port) {
-        HttpServer serving = server;
+        GuardedServer serving = server;
         if (serving == null) {
             try {
-                InetSocketAddress address = new InetSocketAddress(InetAddress.getByName("127.0.0.1"), port);
-                serving = HttpPorts.bind(HttpServer.create(), address);
+                serving = new GuardedServer(
+                        "metrics", GuardedServer.LOOPBACK, port, null, Executors::newSingleThreadExecutor);
             } catch (IOException e) {
                 throw new UncheckedIOException("Cannot serve metrics at port " + port + ": " + e.getMessage(), e);
             }
-            HttpGuard guard = new HttpGuard();
-            serving.createContext(PATH, exchange -> answer(exchange, guard.refusal(exchange)));
-            serving.start();
+            serving.start(Map.of(PATH, this::answer), (exchange, reason) -> send(exchange, FORBIDDEN, reason + "\n"));
             server = serving;
         }
-        int bound = serving.getAddress().getPort();
+        int bound = serving.port();
         if (port != 0 && port != bound) {
             throw new IllegalStateException(
                     "Cannot serve metrics at port " + port + ", because this cluster already serves them at " + bound);
         }
-        return URI.create("http://127.0.0.1:" + bound + PATH);
+        return URI.create(serving.url() + PATH);
     }
 
-    private void answer(HttpExchange exchange, @Nullable String refusal) throws IOException {
-        int status = refusal == null ? OK : HttpGuard.FORBIDDEN;
-        String text;
+    private void answer(HttpExchange exchange) throws IOException {
         try {
-            text = refusal == null ? text(samples.get()) : refusal + "\n";
+            send(exchange, OK, text(samples.get()));
         } catch (RuntimeException e) {
             // The cluster is closing, or a node did not answer in time.
-            status = UNAVAILABLE;
-            text = e.getMessage() + "\n";
+            send(exchange, UNAVAILABLE, e.getMessage() + "\n");
         }
-        byte[] body = text.getBytes(StandardCharsets.UTF_8);
-        exchange.getResponseHeaders().set("Content-Type", CONTENT_TYPE);
-        exchange.sendResponseHeaders(status, body.length);
-        exchange.getResponseBody().write(body);
-        exchange.close();
+    }
+
+    private static void send(HttpExchange exchange, int status, String text) throws IOException {
+        GuardedServer.send(exchange, status, CONTENT_TYPE, text.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns the samples in the text format, in which those of one metric have to follow each other. */
@@ -98,10 +90,10 @@ public final class PrometheusEndpoint implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        HttpServer serving = server;
+        GuardedServer serving = server;
         server = null;
         if (serving != null) {
-            serving.stop(0);
+            serving.close();
         }
     }
 }

@@ -26,16 +26,13 @@ public final class HttpGuard {
     /** The environment variable with the same meaning, for containers. */
     public static final String VARIABLE = "TIDEMARK_HTTP_HOSTS";
 
-    /** The status with which a server refuses a request. */
-    public static final int FORBIDDEN = 403;
-
     private static final int MAX_SHOWN_CHARS = 300;
     private static final Pattern LOOPBACK = Pattern.compile("(.*\\.)?localhost|127(\\.\\d{1,3}){3}|\\[::1]");
 
     private final Set<String> names;
 
     /** @param ownNames the names that the server was told to listen at or to advertise */
-    public HttpGuard(String... ownNames) {
+    HttpGuard(String... ownNames) {
         String configured =
                 System.getProperty(PROPERTY, "") + "," + Objects.requireNonNullElse(System.getenv(VARIABLE), "");
         this.names = Stream.concat(Stream.of(ownNames), Stream.of(configured.split("[,;\\s]")))
@@ -44,8 +41,9 @@ public final class HttpGuard {
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Returns why a request must be refused with {@link #FORBIDDEN}, or null if it may be served. */
-    public @Nullable String refusal(HttpExchange exchange) {
+    /** Returns why a request must be refused, or null if it may be served. */
+    @Nullable
+    String refusal(HttpExchange exchange) {
         return refusal(
                 exchange.getRequestHeaders().getOrDefault("Host", List.of()),
                 exchange.getRequestHeaders().getOrDefault("Origin", List.of()));

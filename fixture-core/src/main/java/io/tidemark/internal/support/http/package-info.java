@@ -1,5 +1,6 @@
 /**
- * Internal: what all HTTP servers of Tidemark share. Immutable; safe from any thread.
+ * Internal: what all HTTP servers of Tidemark share. Each is a {@link io.tidemark.internal.support.http.GuardedServer} with
+ * routes of its own, so none answers a foreign web page. Safe from any thread.
  */
 @NullMarked
 @org.jetbrains.annotations.ApiStatus.Internal

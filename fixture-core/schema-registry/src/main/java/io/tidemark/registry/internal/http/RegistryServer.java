@@ -1,28 +1,24 @@
 package io.tidemark.registry.internal.http;
 
 import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import com.sun.net.httpserver.HttpsConfigurator;
-import com.sun.net.httpserver.HttpsServer;
-import io.tidemark.internal.support.http.HttpGuard;
-import io.tidemark.internal.support.http.HttpPorts;
+import io.tidemark.internal.support.http.GuardedServer;
 import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.internal.store.SchemaStore;
 import io.tidemark.registry.schema.RegistryError;
 import io.tidemark.registry.schema.RegistryException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ThreadFactory;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +31,6 @@ public final class RegistryServer implements AutoCloseable {
     private static final int SMALL_BODY_BYTES = 128 * 1024;
     private static final int MOST_REFUSALS = 10;
     private static final int MOST_REFUSAL_CHARS = 500;
-    private static final int CLOSE_TIMEOUT_SECONDS = 10;
     private static final int OK = 200;
 
     /** The first segment of the paths with which assertions read schemas. Faults are meant for the application only. */
@@ -48,12 +43,9 @@ public final class RegistryServer implements AutoCloseable {
     /** The trees of a large body take many times its size, so only one request at a time builds them. */
     private final Object largeBodyLock = new Object();
 
-    private final HttpGuard guard;
     private final Login login;
     private final boolean usesPlain409;
-    private final HttpServer server;
-    private final ExecutorService threads;
-    private final String url;
+    private final GuardedServer server;
     private volatile boolean hasApicurioClients;
 
     /**
@@ -67,51 +59,41 @@ public final class RegistryServer implements AutoCloseable {
             boolean usesPlain409,
             Login login,
             @Nullable SSLContext tls) {
-        this.guard = new HttpGuard(address.getHostString());
         this.login = login;
         this.usesPlain409 = usesPlain409;
         new ConfluentApi(store).addTo(routes);
         new SettingsApi(store, clusterId, usesPlain409).addTo(routes);
         new ApicurioApi(store).addTo(routes);
         try {
-            server = tls == null ? HttpPorts.bind(HttpServer.create(), address) : https(address, tls);
+            server = new GuardedServer(
+                    "schema-registry", address.getHostString(), address.getPort(), tls, RegistryServer::daemons);
         } catch (IOException e) {
             throw new UncheckedIOException(
                     "The schema registry cannot listen at [" + address + "]: " + e.getMessage(), e);
         }
-        int port = server.getAddress().getPort();
-        String host = address.getAddress().isAnyLocalAddress() ? "localhost" : address.getHostString();
-        url = (tls == null ? "http://" : "https://") + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
-        threads = Executors.newCachedThreadPool(task -> daemon(task, port));
-        server.setExecutor(threads);
-        server.createContext("/", this::handle);
-        // The server's own thread inherits the daemon flag. Spring closes its clusters only when the JVM exits.
-        CompletableFuture.runAsync(server::start, threads).join();
+        server.start(Map.of("/", this::handle), (exchange, reason) -> deny(exchange, Denial.forbidden(reason)));
     }
 
-    private static HttpServer https(InetSocketAddress address, SSLContext tls) throws IOException {
-        HttpsServer server = HttpPorts.bind(HttpsServer.create(), address);
-        server.setHttpsConfigurator(new HttpsConfigurator(tls));
-        return server;
-    }
-
-    private static Thread daemon(Runnable task, int port) {
-        Thread thread = new Thread(task, "tidemark-schema-registry-" + port);
-        thread.setDaemon(true);
-        return thread;
+    /** Returns a pool of daemon threads, because Spring closes its clusters only when the JVM exits. */
+    private static ExecutorService daemons(ThreadFactory threads) {
+        return Executors.newCachedThreadPool(task -> {
+            Thread thread = threads.newThread(task);
+            thread.setDaemon(true);
+            return thread;
+        });
     }
 
     public String url() {
-        return url;
+        return server.url();
     }
 
     public String apicurioUrl() {
-        return url + ApicurioApi.ROOT;
+        return url() + ApicurioApi.ROOT;
     }
 
     /** Returns the addresses at which no fault applies. */
     public Map<String, String> readerConfig() {
-        String root = url + "/" + OF_ASSERTIONS;
+        String root = url() + "/" + OF_ASSERTIONS;
         return Map.of("schema.registry.url", root, "apicurio.registry.url", root + ApicurioApi.ROOT);
     }
 
@@ -151,10 +133,6 @@ public final class RegistryServer implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try {
             byte[] body = RequestBody.read(exchange);
-            String foreign = guard.refusal(exchange);
-            if (foreign != null) {
-                throw Denial.forbidden(foreign);
-            }
             if (!exchange.getRequestURI().getPath().startsWith("/" + OF_ASSERTIONS + "/")) {
                 for (HttpFault fault : faults) {
                     fault.beforeRequest();
@@ -178,8 +156,6 @@ public final class RegistryServer implements AutoCloseable {
             refuse(exchange, RegistryError.INTERNAL.exception("The schema registry has failed", e));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } finally {
-            exchange.close();
         }
     }
 
@@ -195,7 +171,7 @@ public final class RegistryServer implements AutoCloseable {
     }
 
     private void deny(HttpExchange exchange, Denial e) throws IOException {
-        boolean isForbidden = e.status() == HttpGuard.FORBIDDEN;
+        boolean isForbidden = e.status() == HttpURLConnection.HTTP_FORBIDDEN;
         if (!isForbidden) {
             String scheme = login.scheme().isEmpty() ? "Basic" : login.scheme();
             exchange.getResponseHeaders().set("WWW-Authenticate", scheme + " realm=\"SchemaRegistry\"");
@@ -236,27 +212,14 @@ public final class RegistryServer implements AutoCloseable {
         byte[] body = text.getBytes(StandardCharsets.UTF_8);
         boolean isPlain = isApicurio(exchange)
                 || "application/json".equals(exchange.getRequestHeaders().getFirst("Accept"));
-        exchange.getResponseHeaders()
-                .set("Content-Type", isPlain ? "application/json" : "application/vnd.schemaregistry.v1+json");
+        String type = isPlain ? "application/json" : "application/vnd.schemaregistry.v1+json";
         // The JDK's server writes headers and body separately. On a reused connection, Nagle's algorithm adds 40 ms.
         exchange.getResponseHeaders().set("Connection", "close");
-        exchange.sendResponseHeaders(status, body.length);
-        exchange.getResponseBody().write(body);
+        GuardedServer.send(exchange, status, type, body);
     }
 
     @Override
     public void close() {
-        if (threads.isShutdown()) {
-            return;
-        }
-        server.stop(0);
-        threads.shutdownNow();
-        try {
-            if (!threads.awaitTermination(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("A request to the schema registry at {} still runs after it was closed", url);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
+        server.close();
     }
 }

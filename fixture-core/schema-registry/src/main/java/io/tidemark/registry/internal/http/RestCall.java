@@ -2,6 +2,7 @@ package io.tidemark.registry.internal.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
+import io.tidemark.internal.support.http.Parameters;
 import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.internal.format.SchemaLimits;
 import io.tidemark.registry.internal.store.SubjectName;
@@ -12,11 +13,8 @@ import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -41,13 +39,7 @@ record RestCall(String method, List<String> path, Map<String, List<String>> quer
             context = "." + path.get(1).replaceAll("^:?\\.|:", "");
             path = path.subList(2, path.size());
         }
-        Map<String, List<String>> query = new HashMap<>();
-        for (String pair : Objects.requireNonNullElse(uri.getRawQuery(), "").split("&")) {
-            String[] parts = pair.split("=", 2);
-            query.computeIfAbsent(decode(parts[0]), name -> new ArrayList<>())
-                    .add(parts.length == 1 ? "" : decode(parts[1]));
-        }
-        return new RestCall(method, path, query, body, context);
+        return new RestCall(method, path, Parameters.all(uri.getRawQuery(), RestCall::decode), body, context);
     }
 
     private static String decode(String text) {
