@@ -1,10 +1,13 @@
 package io.tidemark.internal.nodes.journal;
 
+import io.tidemark.internal.support.protobuf.ProtobufField;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * The value of a metric that a client has pushed.
@@ -16,103 +19,65 @@ import java.util.TreeMap;
 record MetricPoint(String name, double value, boolean isIncrement) {
     private static final long DELTA = 1;
 
-    /** A value without the name of its metric. */
-    private record Point(Map<String, String> attributes, double value) {}
-
     /**
      * Reads a message {@code MetricsData} of OpenTelemetry. Gauges and sums are returned, which are the only types that
      * Kafka's clients send.
      *
-     * @throws RuntimeException if the bytes are not such a message
+     * @throws IllegalArgumentException if the bytes are not such a message
      */
     static List<MetricPoint> of(ByteBuffer metricsData) {
         List<MetricPoint> points = new ArrayList<>();
-        ProtobufReader data = new ProtobufReader(metricsData);
-        while (data.next()) {
-            ProtobufReader resource = data.message();
-            while (resource.next()) {
-                if (resource.field() == 2) {
-                    readScope(resource.message(), points);
-                } else {
-                    resource.skip();
-                }
+        for (ProtobufField resource : fields(metricsData, 1)) {
+            for (ProtobufField scope : fields(resource.content(), 2)) {
+                fields(scope.content(), 2).forEach(metric -> readMetric(metric.content(), points));
             }
         }
         return points;
     }
 
-    private static void readScope(ProtobufReader scope, List<MetricPoint> points) {
-        while (scope.next()) {
-            if (scope.field() == 2) {
-                readMetric(scope.message(), points);
-            } else {
-                scope.skip();
+    private static void readMetric(ByteBuffer metric, List<MetricPoint> points) {
+        String name = text(metric, 1);
+        for (ProtobufField gaugeOrSum : fields(metric, 5, 7)) {
+            boolean isIncrement =
+                    fields(gaugeOrSum.content(), 2).stream().anyMatch(temporality -> temporality.value() == DELTA);
+            for (ProtobufField point : fields(gaugeOrSum.content(), 1)) {
+                points.add(new MetricPoint(name + attributes(point.content()), valueOf(point.content()), isIncrement));
             }
         }
     }
 
-    private static void readMetric(ProtobufReader metric, List<MetricPoint> points) {
-        String name = "";
-        List<Point> values = new ArrayList<>();
-        boolean isIncrement = false;
-        while (metric.next()) {
-            switch (metric.field()) {
-                case 1 -> name = metric.text();
-                case 5, 7 -> isIncrement = readPoints(metric.message(), values);
-                default -> metric.skip();
-            }
-        }
-        for (Point point : values) {
-            String attributes =
-                    point.attributes().isEmpty() ? "" : point.attributes().toString();
-            points.add(new MetricPoint(name + attributes, point.value(), isIncrement));
-        }
-    }
-
-    /** Reads the points of a gauge or a sum. Returns true if it is a sum with increments. */
-    private static boolean readPoints(ProtobufReader type, List<Point> values) {
-        boolean isIncrement = false;
-        while (type.next()) {
-            switch (type.field()) {
-                case 1 -> values.add(point(type.message()));
-                case 2 -> isIncrement = type.varint() == DELTA;
-                default -> type.skip();
-            }
-        }
-        return isIncrement;
-    }
-
-    private static Point point(ProtobufReader in) {
-        Map<String, String> attributes = new TreeMap<>();
+    private static double valueOf(ByteBuffer point) {
         double value = 0;
-        while (in.next()) {
-            switch (in.field()) {
-                case 4 -> value = Double.longBitsToDouble(in.fixed64());
-                case 6 -> value = in.fixed64();
-                case 7 -> addAttribute(in.message(), attributes);
-                default -> in.skip();
-            }
+        for (ProtobufField field : fields(point, 4, 6)) {
+            value = field.number() == 4 ? Double.longBitsToDouble(field.value()) : (double) field.value();
         }
-        return new Point(attributes, value);
+        return value;
     }
 
-    private static void addAttribute(ProtobufReader attribute, Map<String, String> attributes) {
-        String key = "";
-        String value = "";
-        while (attribute.next()) {
-            if (attribute.field() == 1) {
-                key = attribute.text();
-            } else {
-                ProtobufReader any = attribute.message();
-                while (any.next()) {
-                    if (any.field() == 1) {
-                        value = any.text();
-                    } else {
-                        any.skip();
-                    }
-                }
+    private static String attributes(ByteBuffer point) {
+        Map<String, String> attributes = new TreeMap<>();
+        for (ProtobufField attribute : fields(point, 7)) {
+            String value = "";
+            for (ProtobufField any : fields(attribute.content(), 2)) {
+                value = text(any.content(), 1);
             }
+            attributes.put(text(attribute.content(), 1), value);
         }
-        attributes.put(key, value);
+        return attributes.isEmpty() ? "" : attributes.toString();
+    }
+
+    /** Returns the text in a field; empty if the field is missing. */
+    private static String text(ByteBuffer message, int number) {
+        List<ProtobufField> found = fields(message, number);
+        return found.isEmpty() ? "" : new String(found.get(found.size() - 1).bytes(), StandardCharsets.UTF_8);
+    }
+
+    /** Returns the fields that have one of the numbers. */
+    private static List<ProtobufField> fields(ByteBuffer message, int... numbers) {
+        return ProtobufField.parse(message)
+                .orElseThrow(() -> new IllegalArgumentException("The bytes are not a Protocol Buffers message"))
+                .stream()
+                .filter(field -> IntStream.of(numbers).anyMatch(number -> number == field.number()))
+                .toList();
     }
 }

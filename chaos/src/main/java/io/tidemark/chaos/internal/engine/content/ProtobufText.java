@@ -1,9 +1,10 @@
 package io.tidemark.chaos.internal.engine.content;
 
+import io.tidemark.internal.support.protobuf.ProtobufField;
 import io.tidemark.state.RecordText;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -23,50 +24,41 @@ final class ProtobufText {
     /** {@code google.protobuf.Timestamp}. A small second number is more likely an amount. */
     private static final Pattern TIMESTAMP = Pattern.compile("\\{1 (\\d{10})(?:, 2 (\\d{4,9}))?}");
 
-    private final ByteBuffer rest;
     private final int level;
-    private boolean isValid = true;
     private boolean hasTimeOrId;
 
-    private ProtobufText(byte[] bytes, int from, int level) {
-        this.rest = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).position(from);
+    private ProtobufText(int level) {
         this.level = level;
     }
 
     /** Returns nothing unless the bytes are a message with a time or a binary UUID in it. */
     static Optional<String> of(byte[] bytes) {
         int frame = bytes.length > FRAME_BYTES && bytes[0] == 0 && bytes[FRAME_BYTES - 1] == 0 ? FRAME_BYTES : 0;
-        return new ProtobufText(bytes, frame, 0)
-                .message()
+        return new ProtobufText(0)
+                .message(bytes, frame)
                 .map(text ->
                         frame == 0 ? text : "schema " + ByteBuffer.wrap(bytes).getInt(1) + " " + text);
     }
 
-    private Optional<String> message() {
+    private Optional<String> message(byte[] bytes, int from) {
         // One random UUID in some thousands is a message with a time too, but hardly one that begins with its first
         // field.
-        if (BinaryValues.uuidOf(rest.array()).isPresent() && rest.get(0) >> 3 != 1) {
+        if (level >= MOST_LEVELS || (BinaryValues.uuidOf(bytes).isPresent() && bytes[0] >> 3 != 1)) {
             return Optional.empty();
         }
         StringJoiner fields = new StringJoiner(", ", "{", "}");
-        while (isValid && rest.hasRemaining()) {
-            long tag = varint();
-            isValid &= tag >= 8 && tag <= Integer.MAX_VALUE && level < MOST_LEVELS;
-            fields.add((tag >> 3) + " " + value((int) (tag & 7)));
+        for (ProtobufField field :
+                ProtobufField.parse(ByteBuffer.wrap(bytes).position(from)).orElse(List.of())) {
+            fields.add(field.number() + " " + value(field));
         }
-        return isValid && hasTimeOrId ? Optional.of(fields.toString()) : Optional.empty();
+        return hasTimeOrId ? Optional.of(fields.toString()) : Optional.empty();
     }
 
-    private String value(int wireType) {
-        return switch (wireType) {
-            case 0 -> number(varint());
-            case 1 -> has(Long.BYTES) ? number(rest.getLong()) : "";
-            case 2 -> content(varint());
-            case 5 -> has(Integer.BYTES) ? Integer.toString(rest.getInt()) : "";
-            default -> {
-                isValid = false;
-                yield "";
-            }
+    private String value(ProtobufField field) {
+        return switch (field.type()) {
+            case VARINT, FIXED_64 -> number(field.value());
+            case LENGTH_DELIMITED -> content(field.bytes());
+            case FIXED_32 -> Long.toString(field.value());
         };
     }
 
@@ -76,14 +68,9 @@ final class ProtobufText {
         return time.orElseGet(() -> Long.toString(number));
     }
 
-    private String content(long length) {
-        if (!has(length)) {
-            return "";
-        }
-        byte[] bytes = new byte[(int) length];
-        rest.get(bytes);
-        Optional<String> found = new ProtobufText(bytes, 0, level + 1)
-                .message()
+    private String content(byte[] bytes) {
+        Optional<String> found = new ProtobufText(level + 1)
+                .message(bytes, 0)
                 .map(ProtobufText::asTimestamp)
                 .or(() -> BinaryValues.uuidOf(bytes));
         hasTimeOrId |= found.isPresent();
@@ -97,23 +84,5 @@ final class ProtobufText {
                                 Long.parseLong(time.group(1)), Long.parseLong(Objects.toString(time.group(2), "0")))
                         .toString()
                 : message;
-    }
-
-    private long varint() {
-        long number = 0;
-        for (int shift = 0; shift < Long.SIZE && has(1); shift += 7) {
-            byte next = rest.get();
-            number |= (next & 0x7fL) << shift;
-            if (next >= 0) {
-                return number;
-            }
-        }
-        isValid = false;
-        return 0;
-    }
-
-    private boolean has(long bytes) {
-        isValid &= bytes >= 0 && bytes <= rest.remaining();
-        return isValid;
     }
 }
