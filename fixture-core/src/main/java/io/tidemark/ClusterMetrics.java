@@ -26,6 +26,18 @@ import javax.management.MBeanServer;
  * <p>Selectors are those of Prometheus: the name of a metric, and conditions on its labels if any, as in
  * {@code kafka_consumergroup_lag{consumergroup="billing",topic=~"orders.*"}}. All methods throw an
  * {@link UnsupportedByBackendException} if the metrics of the nodes cannot be read.
+ *
+ * <ul>
+ *   <li><b>Labels.</b> The metrics of nodes have the label {@code instance}, with a value such as {@code broker-1}. The lag of a group
+ *       has {@code consumergroup}, {@code topic} and {@code partition} instead. The metrics of requests have {@code request} and
+ *       {@code version}. Times have {@code quantile}, which is computed over the latest 1024 events.
+ *   <li><b>The local time of a request</b> includes the wait for a slow disk, but not the wait for followers or for new records. As in
+ *       Kafka, it does not include the reads that a fetch makes after it has waited for records. Nor does it include the time for which
+ *       an append keeps a response from being sent.
+ *   <li><b>{@code up} has a value for every node,</b> even for one that is down. In production, Prometheus adds this metric itself.
+ *   <li><b>A transaction is not late</b> if it writes after the test has advanced the clock, although its producer keeps the system's
+ *       time. After an election or a restart, it can count as late until it writes again.
+ * </ul>
  */
 @ApiStatus.Stable
 public final class ClusterMetrics {

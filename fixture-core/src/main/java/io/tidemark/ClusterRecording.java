@@ -40,6 +40,18 @@ import org.slf4j.LoggerFactory;
  *     new Billing(opened.bootstrapServers()).run();
  * }
  * }</pre>
+ *
+ * <p>An opened cluster has these limits:
+ *
+ * <ul>
+ *   <li><b>Connectors continue</b> when you start workers with the same {@code group.id} and internal topics. The recording does not
+ *       contain their secrets, so a warning names each connector that you must configure again. Another warning names the secret configs
+ *       of nodes that were left out. You can give these to the builder in {@code open(at, start)}.
+ *   <li>In a file without checksums, a log that was cut exactly between two batches looks like a shorter log.
+ *   <li><b>Times</b> have a resolution of one millisecond. With nodes in processes or containers, a record counts from the moment at
+ *       which the test's JVM hears of it. Changes of topics and leaders have the time of the controller, so they are at the wrong
+ *       instant if the test has skewed the controller's clock.
+ * </ul>
  */
 @ApiStatus.Stable
 public final class ClusterRecording {

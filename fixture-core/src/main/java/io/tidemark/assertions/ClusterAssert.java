@@ -211,6 +211,9 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
      * the group first if the application is just starting. For the records of a topic, {@link TopicAssert#whenProcessed}
      * proves more.
      *
+     * <p>A group without members is ignored only if it has never committed, and has not read during this test. The cluster is never
+     * quiet while a node is paused.
+     *
      * @throws UnsupportedByBackendException without {@link Capability#REQUEST_FAULTS}, which sees the requests of clients
      */
     public ClusterAssert isQuiet() {

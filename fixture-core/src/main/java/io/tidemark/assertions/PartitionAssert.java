@@ -129,6 +129,17 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
     /**
      * Verifies that all replicas have the same records below the high watermark. The records are read from the brokers'
      * files, so this includes brokers that are down.
+     *
+     * <p>The replicas of a compacted partition can differ, as they do on Apache Kafka:
+     *
+     * <ul>
+     *   <li>Each broker compacts its own log, at its own time.
+     *   <li>A follower that is away for longer than {@code delete.retention.ms} can miss a tombstone or a transaction marker. It then
+     *       keeps a deleted key, or a transaction that has ended.
+     *   <li>If compaction has removed the first batches of a leader epoch, a follower that copies the log does not learn where that
+     *       epoch began. If this follower becomes the leader, another replica can truncate too little, and keep records that were never
+     *       committed.
+     * </ul>
      */
     public PartitionAssert hasIdenticalReplicas() {
         isNotNull();

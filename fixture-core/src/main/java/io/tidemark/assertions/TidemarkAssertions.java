@@ -18,6 +18,35 @@ import io.tidemark.broker.types.ApiStatus;
  *
  * assertThat(cluster.partition("orders", 0)).eventually().hasIsr(1, 2, 3);
  * }</pre>
+ *
+ * <h2>What an assertion sees</h2>
+ *
+ * <p>An assertion sees everything that was acknowledged before it. So does each method that reads records, offsets, lag or metrics. To
+ * ensure this, they first wait for work that is under way in the partitions that they read:
+ *
+ * <ul>
+ *   <li>A coordinator writes the markers of a transaction that is committed or aborted. This includes the offsets that it has committed
+ *       for a group.
+ *   <li>A new leader establishes its high watermark, or a new coordinator loads its state.
+ *   <li>Followers in the ISR fetch the newest records, for example after a write with {@code acks=1}.
+ * </ul>
+ *
+ * <p>These cases differ:
+ *
+ * <ul>
+ *   <li>If a fault holds records or markers back, or the ISR is smaller than {@code min.insync.replicas}, the read does not wait for
+ *       them, and sees what a consumer sees.
+ *   <li>If a fault delays requests or disk writes by at most 200 ms, the read waits.
+ *   <li>If an application keeps writing, the read does not wait for the later records.
+ *   <li>If a fault keeps a new leader from learning that some records are committed, the read counts these records.
+ *       {@code highWatermark()} still returns the value of the new leader.
+ *   <li>If a partition has no leader, or a group has no coordinator, the read fails. An unknown state never passes, so
+ *       {@code hasNoRecords}, {@code hasNoLag}, {@code isQuiet} and {@code doesNotExist} of a group fail too, and so does
+ *       {@code isNotHanging} if the producer has written to that partition. {@code eventually()} and {@code throughout} wait until the
+ *       state is known.
+ *   <li>If the work does not finish in 10 seconds, and no fault explains that, the read adds a warning to the timeline. Assertions on
+ *       values, counts and lag fail.
+ * </ul>
  */
 @ApiStatus.Stable
 public final class TidemarkAssertions {

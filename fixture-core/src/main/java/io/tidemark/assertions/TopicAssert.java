@@ -106,6 +106,37 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * Nor can it know of a second group that has not joined yet. Sends are seen in the JMX metrics of producers, so the
      * application has to run in this JVM, unless it commits its offsets in transactions.
      *
+     * <h4>Which groups count</h4>
+     *
+     * <p>If a test checks {@code bills} after {@code whenProcessed("orders")}, a group that has not finished reading is treated as
+     * follows:
+     *
+     * <ul>
+     *   <li>If it reads {@code orders}, or another topic that was written after the first order, the assertion waits for it and fails at
+     *       its timeout, also if that group has stopped during the test.
+     *   <li>If it lacks a record that this test wrote before the first order, the assertion waits until its timeout, logs a warning, and
+     *       checks {@code bills}.
+     *   <li>If it lacks a record of an earlier test, the assertion waits while that group is active. A group is active for 8 seconds
+     *       after it last had a new record or commit.
+     *   <li>If it reads {@code bills}, it is ignored, unless it is active and also reads other topics.
+     * </ul>
+     *
+     * <p>A group that had stopped before the test began is ignored. So is an injected consumer that the test's thread polls, unless it
+     * was given a {@code group.id}. A broker that is down or paused matters only if it leads one of these partitions or coordinates one
+     * of these groups.
+     *
+     * <h4>What else it cannot see</h4>
+     *
+     * <ul>
+     *   <li>A share group that joined too late for the input, or a member that keeps working after its lock has expired. Wait for that
+     *       group before you write, and keep the lock longer than the work.
+     *   <li>A record that is still on its way with {@code acks=0}, or that the producer has given up without sending it. Use
+     *       {@code acks=all}, and check the result of {@code send}.
+     *   <li>The rest of an oversized batch that a producer without idempotence has split. Keep {@code enable.idempotence=true}.
+     *   <li>The difference between clients with the same {@code client.id}. Give each producer and each consumer its own id.
+     *   <li>The difference between two consumers without a group that {@code assign} the same partition. Let them subscribe.
+     * </ul>
+     *
      * @param inputTopic the topic that the test writes to
      * @param moreTopics other input, or intermediate topics; if one of them has records, a group must read it too
      * @throws io.tidemark.errors.UnsupportedByBackendException on a backend that does not show the requests of clients
@@ -204,6 +235,12 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * assertThat(cluster.topic("bills")).sinceTestBegan().hasNoRecords();
      * }</pre>
      *
+     * <p>The dynamic tests of a {@code @TestFactory} count as one test. In JUnit 4, the field of a {@code ClusterRule} needs
+     * {@code @Rule}, also beside {@code @ClassRule}, because JUnit tells only a {@code @Rule} of each test.
+     *
+     * <p>Nodes in processes or containers are asked for their state once before each test. On Apache Kafka, the assertion fails for a
+     * partition that had no leader then. A running cluster is not asked, because that would burden a cluster that others use.
+     *
      * @throws IllegalStateException if the cluster was not started by {@code @KafkaCluster}, a {@code ClusterExtension} or
      *     a {@code @Rule}; or if tests use it in parallel, and this is not the thread of one of them
      * @throws io.tidemark.errors.UnsupportedByBackendException on a cluster that was already running
@@ -260,6 +297,32 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * assertThat(cluster.topic("bills")).eventually().records(String.class, Bill.class)
      *         .anySatisfy(bill -> assertThat(bill.value().amount()).isEqualTo(30));
      * }</pre>
+     *
+     * <p>In a Spring test, JSON is read with the mapper of the application's Kafka serializer or {@code KafkaTemplate} converter. A
+     * record may come from another writer, for example if it lacks that serializer's {@code __TypeId__} header. Tidemark then tries
+     * Jackson's default mapper and the application's mappers, and takes the one that can read the most fields. If they read equally
+     * many, it takes the default mapper. That choice can be wrong, for example if the application sends JSON as a {@code String}, and
+     * only its own mapper has the right time zone. Pass a deserializer in that case.
+     *
+     * <p>A field of the JSON that stays empty in the object is not noticed if the two names are wholly different, if Jackson cannot set
+     * the field, or if the test passes its own deserializer.
+     *
+     * <p>A value with a logical or well-known type has a stored form and a meaning. A field gets the form that fits its type, and the
+     * other one if that throws an exception. A {@code String} field gets the stored form, except for Avro's decimals and UUIDs.
+     * {@link #jsonValues} accepts both:
+     *
+     * <ul>
+     *   <li>Avro's timestamps, dates and times: stored as {@code 7123}, meaning {@code "1970-01-01T00:00:07.123Z"}, as {@code java.time}
+     *       prints it.
+     *   <li>Avro's decimals, and a {@code uuid} of fixed size: stored as {@code "C8I="}, meaning {@code 30.10}, or the text of the UUID.
+     *   <li>Protobuf's {@code Timestamp}, {@code Duration}, {@code Date} and {@code TimeOfDay}: stored as {@code {"seconds":7}}, meaning
+     *       {@code "PT7S"}, as {@code java.time} prints it.
+     *   <li>Protobuf's wrappers, {@code Struct}, {@code Value}, {@code ListValue} and {@code Decimal}: stored as {@code {"value":30}},
+     *       meaning {@code 30}.
+     *   <li>A map of Protobuf: stored as {@code [{"key":"a","value":1}]}, meaning {@code {"a":1}}.
+     *   <li>An unsigned number of Protobuf: stored as {@code -1}, meaning {@code 4294967295}.
+     *   <li>A field of Protobuf that has its default value: left out, meaning {@code 0}, {@code ""} or {@code []}.
+     * </ul>
      */
     public <K, V> RecordsAssert<K, V> records(Class<K> key, Class<V> value) {
         isNotNull();
@@ -321,6 +384,24 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
     /**
      * Verifies that the existing topic has no records. To prove that an application writes none, call
      * {@link #whenProcessed} first.
+     *
+     * <p>After {@code eventually()}, this and each other claim that an empty topic would pass waits while a consumer has fetched this
+     * test's input and has not polled again. It fails if that consumer still does not poll after the timeout, plus
+     * {@code fetch.max.wait.ms} and two seconds. A missing commit or an open transaction in another topic does not make it wait. A
+     * running cluster shows no fetches, so there is no such wait.
+     *
+     * <ul>
+     *   <li>The input is in the topics to which the test's thread has sent with a producer of the fixture. Unless tests run in parallel,
+     *       it is also in the topics that anybody wrote before the first record of the test was fetched. The checked topic is never
+     *       input.
+     *   <li>Every connected consumer counts, except an injected one that the test's thread polls. If the test reads the input with a
+     *       consumer of its own, close that before the assertion.
+     * </ul>
+     *
+     * <p>After that poll, it waits for the records that the application's producers in this JVM hold, for example because of
+     * {@code linger.ms}, and checks again. This wait never fails. It ends at the timeout, or after one second if less is left or a fault
+     * is in effect. It also ends when the brokers keep refusing the producer's writes, or a fault holds them back. The assertion does
+     * not see records that are still held then; {@code whenProcessed} does not pass without them.
      */
     public TopicAssert hasNoRecords() {
         return hasRecords(0);

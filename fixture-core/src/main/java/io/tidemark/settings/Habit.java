@@ -33,9 +33,39 @@ public enum Habit {
     /**
      * The first member of each group that commits a record has just lost its partitions, so its records are delivered again. If that
      * would repair a lost write, it happens at a later commit.
+     *
+     * <p>In a run with {@code tidemark.manners}, the last record of each group and topic is also delivered again after the test method:
+     *
+     * <ul>
+     *   <li>A change counts as harm only if two deliveries in a row cause it, if it does not happen while nothing is delivered, and if a
+     *       third delivery causes it again. So a scheduled job that writes to the same table is not blamed on the listener. A value that
+     *       is the current time may change with each delivery. A doubtful change, for example of a column named {@code version} or in a
+     *       table named {@code audit}, is listed as not checked.
+     *   <li>Tidemark compares the keys and values of the records, field by field if they are JSON or a form. It ignores headers, times,
+     *       and ids that are new with each delivery. A number that changes with each delivery counts only if it moves by the same step,
+     *       as a balance does. If the group has got several records during the test, Tidemark may miss the difference and report only a
+     *       duplicate.
+     *   <li>After the test, Tidemark delivers no record again to Kafka Streams, to share groups, or to consumers that commit in a
+     *       transaction or not at all. It also delivers none if several tests use the cluster at the same time.
+     *   <li>Each comparison waits for the consumer's next heartbeat, which takes up to 3 s by default. Confirming a new harm takes
+     *       several heartbeats. The application logs failed commits during this time.
+     *   <li>Tidemark reads H2, PostgreSQL, MySQL and MariaDB, on a connection of its own and only with {@code SELECT}. The report lists
+     *       each table that it could not read, such as one with more than 2,000 rows.
+     *   <li>The report shows the key of the record, numbers from rows, and short words from a different result. It never shows text from
+     *       a row, or a value whose column or field has a name such as {@code password}.
+     * </ul>
      */
     REDELIVERY,
-    /** The first request of each client to write, to commit or to find an offset gets an error that clients retry. */
+    /**
+     * The first request of each client to write, to commit or to find an offset gets an error that clients retry.
+     *
+     * <p>In a run with {@code tidemark.manners}, a refused write that nobody sends again is harm. It is only a risk if the application
+     * has not committed the input of that write within 10 s, or if a later record may be the same one, built anew.
+     *
+     * <p>Only an acknowledged write to the same topic counts as sent again. A later record in another topic may be a dead letter or a
+     * retry if it has the same value, names the first topic in a header, or cannot be read. Tidemark cannot tell that from an
+     * application that always writes to both topics. It reports a risk, so assert on the records of the first topic.
+     */
     RETRIABLE_ERRORS,
     /** The first request of each client to write, to commit or to get its assignment waits for half a second. */
     LATE_ANSWERS,

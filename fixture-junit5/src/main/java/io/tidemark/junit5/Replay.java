@@ -32,6 +32,76 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * replaces that of its class. With {@code -Dtidemark.replay=true}, tests without it are replayed too, and only reported.
  *
  * <p>All attributes take the names that the report prints: {@code bills}, {@code payment} or {@code POST /mails}.
+ *
+ * <h2>What is compared</h2>
+ *
+ * <ul>
+ *   <li><b>Order.</b> If sending A fails, the sequence B, A, B counts as at least once, because the producer still delivers B. An order
+ *       that varies even without a fault is not compared.
+ *   <li><b>Dead letters.</b> If an order goes to {@code orders.DLT}, its payment may be missing, but not that of another order. Totals
+ *       that include it are not checked, but its ids must agree between places. A topic with any name counts if the application copies
+ *       input there only after a fault, and never reads it.
+ *   <li><b>Retries without a fault.</b> If a stub always fails, each attempt may write the same row, and a fault changes the number of
+ *       attempts. Fewer copies, or more with new ids, are then only reported as {@code NOT SEEN}. No copy at all is {@code LOST}, and so
+ *       are fewer copies than equal input records. A retry shows as a record that is fetched again, a dead letter, or a failed HTTP
+ *       request that is sent again. Without these, each copy is due.
+ *   <li><b>Kafka Streams tables.</b> If the number of records in a topic varies without a fault, only the last record of each key
+ *       counts. Unless they are sent in a Kafka transaction, the topic then gets {@code at least once} as a doubt.
+ *   <li><b>Redis' {@code PUBLISH} and PostgreSQL's {@code NOTIFY}.</b> These messages are only counted. If one is missing, the result is
+ *       {@code LOST}, and otherwise {@code NOT SEEN}.
+ * </ul>
+ *
+ * <p>Generated ids and times are compared by these rules:
+ *
+ * <ul>
+ *   <li>A value counts as generated if it differs between replays without a fault, and is a time or an id. Ids are UUIDs, numbers of at
+ *       least 8 digits, random codes, serial numbers such as {@code INV-000001}, and the keys of new rows. An id may differ between
+ *       replays, but must be consistent within each.
+ *   <li>A time with microseconds must be consistent too, if two places have the same one without a fault. Its form does not count:
+ *       {@code 10:15:00.120} equals {@code 10:15:00.12}, also as an array of Jackson or as seconds since 1970, and a time equals its
+ *       rounding to microseconds. A repeated record may have the time as a column has rounded it, to milliseconds or seconds.
+ *   <li>A time is compared by its distance from the present. If a subscription ends in 60 days instead of 30, it is {@code CHANGED}.
+ *       This finds a long period that is off by more than 15 hours, and a period of at least 10 minutes that a kill has doubled. Other
+ *       shifts are {@code NOT SEEN}. So are these two if an ignored field of the place has changed too, as the number of attempts does
+ *       with a back-off. A field that normally holds the current time may have any time, and so may one whose distance varies without a
+ *       fault.
+ * </ul>
+ *
+ * <h2>When a replay ends</h2>
+ *
+ * <p>After the fault, the state of the brokers and the stores decides:
+ *
+ * <ul>
+ *   <li>If the input is committed and nothing is missing, the replay ends when the application is quiet.
+ *   <li>If the input is committed and no work can be pending, it waits briefly, and restarts the application. No work can be pending if
+ *       the stores are as before the input or as expected, or differ only by repeated rows and repeated additions. A repeated addition
+ *       is a statement such as {@code set balance = balance + ?} that has run too often, in a table that no job was seen to poll.
+ *   <li>Otherwise it waits briefly and then for the patience, and restarts the application. So it does if the stores are as before the
+ *       input, but the application queries by a timer that Tidemark does not run early. Faults that leave an equal state share that
+ *       wait. An application without a consumer is restarted at once.
+ * </ul>
+ *
+ * <p>The brief wait is 1 s plus twice the time of a replay without a fault. After the restart, these rules apply once more. An
+ * unfinished row, or one that is missing while other tables are complete, is then {@code NOT SEEN} if a job may still finish it: the
+ * application keeps querying, or has a {@code @Scheduled} task that is slower than the patience.
+ *
+ * <p>A task whose period exceeds a sixth of the patience is taken for a clean-up if it only writes tables, and the test has not waited
+ * for it. It is not run, so its writes are not seen. Two kinds of harm are only doubts, if the test has not waited for a slow task: harm
+ * to what that task sends from memory, such as a metric, and a duplicate from a slow outbox relay. {@code ignoring} allows the first,
+ * and {@code atLeastOnce} the second.
+ *
+ * <h2>How tests share a time limit</h2>
+ *
+ * <ul>
+ *   <li>While later tests wait, the crashes of a test take at most half of the time that is left.
+ *   <li>A test gets its other kinds only while enough time is left for the crashes of the later tests. Tidemark estimates that from the
+ *       crashes so far, and from the number of later tests whose classes use Kafka or {@code @SpringBootTest}.
+ *   <li>The kinds that a test guards with {@code @Replay} never give up their time, because the test would fail without them.
+ * </ul>
+ *
+ * <p>Within a kind, the faults that did harm in the last run come first. Faults that leave the same state count as one, such as kills
+ * after each {@code INSERT} of one transaction. A fault that did no harm to a {@code @Scheduled} relay in one test is not repeated in
+ * the next, unless it is a kill. With {@code tidemark.replay.prune=false}, all are tried.
  */
 @Target({ElementType.METHOD, ElementType.TYPE, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)

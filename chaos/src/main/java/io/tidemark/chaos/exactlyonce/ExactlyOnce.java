@@ -378,6 +378,18 @@ public final class ExactlyOnce {
      * .allowing("repeats at payments POST /charges with the same body.idempotency_key")
      * }</pre>
      *
+     * <p>An allowed repeat must equal the first request in its body and in the ids of its headers. Each field or header that differs is
+     * a question of its own. These differences need no answer:
+     *
+     * <ul>
+     *   <li>the current time, and the headers of tracing, such as {@code traceparent};
+     *   <li>fields that describe one attempt, such as {@code trace_id} or {@code X-Request-Id}, if the line names a key or a header that
+     *       stays the same.
+     * </ul>
+     *
+     * <p>Two shorter lines are accepted too. {@code repeats at api POST /hooks} allows an equal repeat, and {@code differences in the
+     * intermediate topic seats} allows further or other records. Neither allows a loss.
+     *
      * @param differences as a report prints them; see {@link OpenQuestion#difference}
      */
     public ExactlyOnce allowing(String... differences) {
@@ -752,6 +764,53 @@ public final class ExactlyOnce {
 
     /**
      * Runs the test, and fails unless the verdict holds. This is {@code verdict().assertHolds()}.
+     *
+     * <h4>Effects that are not compared</h4>
+     *
+     * <p>Without a description of the output, the run leaves these out, and the report lists them:
+     *
+     * <ul>
+     *   <li>The current time, also in a repeat. The value advances with the clock.
+     *   <li>Ids that the database generates. The schema declares them as generated.
+     *   <li>Gaps in a sequence, such as JPA's ids. Tidemark recognizes a sequence if its values rise by a fixed increment that is not
+     *       the amount in the input. If all inputs have the same amount, it also recognizes values that are the keys of their inputs'
+     *       rows. Any other number that rises by the amount counts as a running sum, and is compared.
+     *   <li>An optimistic lock. The statement looks like {@code set version = ? where version = ?}.
+     *   <li>Offsets and cursors. They follow the offsets of the input, or the generated ids of another table, and no statement
+     *       increments them.
+     *   <li>Whether two tables, topics or requests have the same generated number or trace id. Two sequences may agree by chance, and a
+     *       {@code trace_id} or {@code event_id} may be new in each attempt.
+     *   <li>The internal topics of Kafka Streams and Connect. They are named after one of the application's own groups.
+     *   <li>Migrations and other writes at the start of the application. No instance sends them after it has got its first input.
+     * </ul>
+     *
+     * <h4>How effects are compared</h4>
+     *
+     * <ul>
+     *   <li>Whole numbers and decimals must be exact. Floating-point numbers and dates may be off by at most 0.1 % of what a round adds.
+     *       The same tolerance applies to a sum that varies slightly even without a fault, such as a sum of rounded fees.
+     *   <li>A {@code POST} of {@code [order-1, order-2]} counts as two effects in {@code verify()}, so it does not matter which inputs
+     *       share a request. The same holds for lines of NDJSON and for Elasticsearch's bulk actions. Tidemark reads only the status of
+     *       the response, so it does not see that a service has refused a single item.
+     *   <li>The last {@code PUT} or {@code DELETE} to an address decides its state, so the requests of one input must end in the same
+     *       state as without a fault. If the states {@code PENDING} and {@code PAID} are sent, and only {@code PENDING} is repeated
+     *       after a kill, the finding is {@code LOST}.
+     *   <li>The run compares the tables that the application's statements name. It also compares any other table that changes with the
+     *       input, for example through a trigger. If such a table also changes while the application is idle, it may belong to another
+     *       test, so the report lists it as not checked. If the run sees a stored procedure or a trigger, it watches all tables.
+     *   <li>For a table with more than 2,000 rows, Tidemark keeps only a digest of each old row. A database with a million other rows
+     *       and a written table with 200,000 old ones therefore needs less than 256 MB of heap.
+     * </ul>
+     *
+     * <h4>After a finding</h4>
+     *
+     * <p>Before the next trial, {@code verify()} checks that input without a fault comes out right again. The run ends early, and says
+     * why, if that check fails, if the application is stuck at a record, or if the test has {@code finalValues}, which stay wrong. If
+     * the JVM is ended during the run, the page has the findings so far.
+     *
+     * <p>To save time, Tidemark waits the whole {@code patience} only once for each cause. If missing output arrives during a later
+     * trial, the finding is withdrawn. That is not possible for a sum or an overwritten value. If the report has several such findings,
+     * confirm the later ones with the calls that it prints.
      *
      * @throws AssertionError with each cause, the line to paste for each question, and the address of the page. If no page is
      *     written, the whole report follows

@@ -126,7 +126,35 @@ public interface Pipeline {
         return ProcessPipeline.ofCommand(builder);
     }
 
-    /** The configuration of an instance. Immutable. */
+    /**
+     * The configuration of an instance. Immutable.
+     *
+     * <h2>Connections past the proxy</h2>
+     *
+     * <p>Tidemark watches the sockets of the JVM for writes of the application that bypass these addresses. On a JDK whose Flight
+     * Recorder does not record the streams of {@code SocketChannel.socket()}, such as 17, it loads a small agent that makes them
+     * visible. The watch adds about 30 ms to each replay, and begins with each test that may be replayed. The thread of a write decides
+     * whether it is the application's:
+     *
+     * <ul>
+     *   <li>A thread that an instance has started always counts.
+     *   <li>A thread that runs a test, or answers callers as a stub does, never counts. Its writes are no evidence against other threads
+     *       either.
+     *   <li>Any other thread, such as that of a shared pool or a static HTTP client, counts if its writes to that server follow the
+     *       input so closely and so often that the chance of a coincidence is below 1 in 10,000.
+     *   <li>A pool that runs a task with code of your project counts at once, unless that server also gets data while the application
+     *       has no input. If tests run in parallel, the chance of a coincidence must also be below 1 in 100.
+     * </ul>
+     *
+     * <p>The test's own code uses the real address of a routed service too. So at that address, the last two rules count only tasks with
+     * code of your project, and none if such a task writes there before the first input, as one of {@code beforeEachInput} or of a
+     * reader does. They leave out the threads that callbacks and stubs start. They also leave out the run of the test method, so such a
+     * write shows only in the first replay, which has then repeated it once. If a stub hands its writes to a pool that it has not
+     * started, they look like those of the application, so name that connection.
+     *
+     * <p>If tests run in parallel, or if only a library's code sends the data, the last two rules can miss a shared thread: a rare write
+     * gives too little evidence, and so does a verdict with a few quick trials.
+     */
     final class Instance {
         private final int number;
         private final String bootstrapServers;

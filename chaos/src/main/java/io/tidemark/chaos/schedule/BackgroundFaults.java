@@ -27,6 +27,20 @@ import java.util.function.BooleanSupplier;
  * condition throws, the faults are healed at once, and {@link #count()} and {@link #close()} throw. While the test
  * calls {@code cluster.heal()} or {@code cluster.reset()}, the schedule waits. It then continues, and leaves out the
  * restart of a node that is running already.
+ *
+ * <p>A call that changes the cluster, such as {@code createTopic}, sends its request again if a fault has lost the response. These cases
+ * differ:
+ *
+ * <ul>
+ *   <li>Somebody else has created the topic first. The call fails with {@code TOPIC_ALREADY_EXISTS}.
+ *   <li>A client creates the topic during the call, with the same replicas and configs. Both may succeed.
+ *   <li>The cluster was already running, and its controller changes during {@code createTopic}. The call may be refused, because an
+ *       equal topic could belong to somebody else.
+ *   <li>The node that has the request is paused or cut off. The call waits for it, up to the start timeout.
+ *   <li>The only node that could take the request is down. If the calling thread has killed that node, the call fails at once. Otherwise
+ *       it waits 5 seconds for a restart, or the start timeout if the node died during the request.
+ *   <li>The fault kills a node that the call needs, such as the broker named in {@code elect}. The call may fail.
+ * </ul>
  */
 @ApiStatus.Experimental
 public final class BackgroundFaults implements AutoCloseable {

@@ -31,6 +31,67 @@ import java.util.function.Consumer;
  *     assertThat(registry.subject("orders-value")).keepsConsumersWorkingWith(SchemaSource.file("order.avsc"));
  * }
  * }</pre>
+ *
+ * <h2>Metadata, rules and tags</h2>
+ *
+ * <ul>
+ *   <li>The same schema text with other metadata or rules counts as another schema, and gets its own id and GUID.
+ *   <li>If a request for a new version leaves out {@code metadata} or {@code ruleSet}, the version inherits that part from the previous
+ *       one. To drop the part, send it empty. A request without {@code schema} keeps the schema text and changes only these parts.
+ *   <li>A client with {@code use.latest.with.metadata} finds a version by the properties in its metadata. {@code GET
+ *       /schemas?ruleType=CEL} finds versions by the type of their rules.
+ *   <li>With {@code propagate.schema.tags=true}, a new version gets the inline tags of the latest one, for all records and fields that
+ *       still exist.
+ * </ul>
+ *
+ * <h2>Compatibility, compared with the real registries</h2>
+ *
+ * <ul>
+ *   <li><b>Tidemark is stricter than Confluent in two cases,</b> because these changes break readers. One is a numeric proto3 field
+ *       without a label that becomes {@code repeated}, or the reverse. The other is a name that is added to {@code required} in a JSON
+ *       schema and is not in {@code properties}.
+ *   <li><b>Tidemark follows Confluent where a JSON Schema validator would decide otherwise.</b> A new required property is compatible if
+ *       it has a default. Turning a list of types into a {@code oneOf} is incompatible, and so is merging the members of a union.
+ *   <li><b>Apicurio's registry has other rules for Protobuf.</b> It refuses changes that Tidemark accepts, such as renaming a field or
+ *       changing {@code int32} to {@code uint64}. It accepts some that Tidemark refuses, such as another package. Its rules for JSON
+ *       Schema have not been compared with Tidemark's.
+ * </ul>
+ *
+ * <h2>JSON Schema</h2>
+ *
+ * <ul>
+ *   <li>The compatibility check ignores {@code if}, {@code contains}, {@code format}, {@code propertyNames}, {@code unevaluated*},
+ *       {@code $dynamicRef}, and keywords beside a {@code $ref}.
+ *   <li>It applies {@code patternProperties} only to properties that one of the schemas lists by name. A pattern can use only the
+ *       Unicode properties that the JDK knows.
+ *   <li>A {@code $ref} to a meta-schema is compatible only with the same {@code $ref}.
+ * </ul>
+ *
+ * <h2>Protobuf</h2>
+ *
+ * <ul>
+ *   <li>You can import the files in {@code google/protobuf}, {@code google/type} and {@code confluent} without registering them.
+ *   <li>Protobuf editions are refused, because Wire's parser does not read them. Confluent uses the same parser.
+ *   <li>A {@code group} may contain only fields. It cannot be inside an {@code extend}, and it cannot be all that a {@code oneof}
+ *       contains.
+ *   <li>A schema in the form of a serialized descriptor loses its services, extensions, reserved numbers and custom options. A lookup
+ *       therefore also finds a schema that differs only in these parts.
+ * </ul>
+ *
+ * <h2>The REST APIs</h2>
+ *
+ * <ul>
+ *   <li>With {@code normalize=true}, the registry finds a schema that is only written differently, for example with its attributes in
+ *       another order. It stores a new schema as it was written, except that the nested Protobuf messages for the entries of maps move
+ *       behind the other nested messages.
+ *   <li>Aliases of subjects, {@code schemaTagsToAdd}, {@code schemaTagsToRemove} and all configs except the compatibility level are
+ *       refused, with an error that names them. The lists under {@code /associations} are always empty.
+ *   <li>In Apicurio's API, artifacts have the compatibility levels of subjects, and their versions are numbers. An artifact outside the
+ *       default group is the subject {@code group:artifact}.
+ *   <li>Apicurio's global ids begin at 100001, so a client that mistakes a global id for a content id fails at once.
+ *   <li>The registry does not serve Apicurio's content hashes or its API v2. Tidemark does not decode a record whose schema id is in
+ *       Apicurio's record headers.
+ * </ul>
  */
 @ApiStatus.Stable
 public final class SchemaRegistry implements FaultyService<RegistryFaults> {

@@ -50,6 +50,42 @@ import org.springframework.util.FileSystemUtils;
  *         .pipeline(2, SpringBootPipeline.ofTest(this))
  *         .verify();
  * }</pre>
+ *
+ * <h2>Addresses that are not replaced</h2>
+ *
+ * <ul>
+ *   <li><b>The client does not allow it.</b> For a Kafka factory or binder, the start then fails. Other services keep their address, and
+ *       the log has a warning. Examples are an embedded database other than H2, a connection pool that has already started, and a Redis
+ *       cluster.
+ *   <li><b>The test passes a Kafka address in a property of your own,</b> or, with {@code of}, in a system property. Tidemark takes that
+ *       for a second cluster, leaves it alone and logs a warning. If you mean the cluster of the test, pass
+ *       {@code ${spring.kafka.bootstrap-servers}}. The addresses in {@code spring.kafka.*} and that of the default binder are replaced
+ *       even if the test passes them.
+ *   <li><b>The application's code creates a client itself,</b> with an address that is written in the code or comes from a property that
+ *       Tidemark does not know. That client connects directly. An address from a static field or {@code System.getProperty} is replaced
+ *       only if it is passed to one of Spring's client factories.
+ * </ul>
+ *
+ * <h2>When an instance ends</h2>
+ *
+ * <p>An application may close its context or call {@code System.exit}. That ends only its instance, which is restarted. To intercept
+ * {@code System.exit}, Tidemark needs {@code byte-buddy-agent} on the class path, which comes with Mockito. A call of
+ * {@code System.exit} in a library, or through the method reference {@code System::exit}, still ends the JVM. Tidemark closes the Kafka
+ * clients that the instance's beans still hold. It cannot find a producer in a static field or a local variable.
+ *
+ * <h2>Shorter waits</h2>
+ *
+ * <p>Unless the application has the property {@code tidemark.short-waits=false}, {@code verify()} shortens these waits:
+ *
+ * <ul>
+ *   <li>{@code heartbeat.interval.ms} of a classic group and {@code commit.interval.ms} of Kafka Streams are 100 ms, unless the
+ *       application sets a value.
+ *   <li>During an outage, the pauses of Spring's fixed or exponential back-off are skipped, but count towards the outage of 10 s. A
+ *       listener with three retries of 2 s gives up during the outage; one with seven outlasts it.
+ *   <li>After a single error, the first pause of that back-off is cut to 600 ms. The last attempt comes no earlier than configured.
+ * </ul>
+ *
+ * <p>Back-offs stay as they are if the application has scheduled tasks.
  */
 @ApiStatus.Stable
 public final class SpringBootPipeline implements Pipeline, RunningApplication {
