@@ -4,6 +4,12 @@ import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.explain.causes.FailureTrace;
+import io.tidemark.internal.explain.causes.Findings;
+import io.tidemark.internal.explain.causes.Span;
+import io.tidemark.internal.explain.evidence.EvidenceCollector;
+import io.tidemark.internal.explain.evidence.EvidencePage;
+import io.tidemark.internal.explain.evidence.EvidenceSecrets;
 import io.tidemark.internal.observe.timeline.FaultLog;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.state.PartitionState;
@@ -154,7 +160,7 @@ public record Evidence(
         return lastOf(tellingWithoutFaults());
     }
 
-    List<TimelineEvent> tellingWithoutFaults() {
+    public List<TimelineEvent> tellingWithoutFaults() {
         long testStartMs = testStartMs();
         return telling().stream()
                 .filter(event -> event.kind() != Kind.FAULT && event.kind() != Kind.TRIGGERED)
@@ -170,7 +176,7 @@ public record Evidence(
     }
 
     /** Returns the most important events. Of transactions, only those still open are included. */
-    List<TimelineEvent> telling() {
+    public List<TimelineEvent> telling() {
         Set<TimelineEvent> open =
                 Span.in(events).stream().filter(Span::isOpen).map(Span::last).collect(Collectors.toSet());
         return events.stream()
@@ -180,23 +186,23 @@ public record Evidence(
     }
 
     /** Returns the time of the first event in milliseconds since 1970; 0 if there is none. */
-    long startMs() {
+    public long startMs() {
         return events.isEmpty() ? 0 : events.get(0).timestampMs();
     }
 
-    String line(TimelineEvent event) {
+    public String line(TimelineEvent event) {
         String text = isSentence(event) ? event.kind() + " " + event.text() : event.toString();
         return "+" + (event.timestampMs() - startMs()) + " ms  " + shortened(text) + remarkOn(event);
     }
 
     /** Returns a remark for a fault, a trigger or a refusal from before the test, and otherwise an empty text. */
-    String remarkOn(TimelineEvent event) {
+    public String remarkOn(TimelineEvent event) {
         boolean isAction = event.kind() == Kind.FAULT || event.kind() == Kind.TRIGGERED || event.kind() == Kind.REFUSAL;
         return isAction && event.timestampMs() < testStartMs() ? " (before this test)" : "";
     }
 
     /** Returns when the test began. If that is unknown, all events are the test's. */
-    long testStartMs() {
+    public long testStartMs() {
         for (int i = events.size() - 1; i >= 0; i--) {
             TimelineEvent event = events.get(i);
             if (event.kind() == Kind.CONNECTION
@@ -209,7 +215,7 @@ public record Evidence(
     }
 
     /** Returns what an event says, with its subject. */
-    static String statementOf(TimelineEvent event) {
+    public static String statementOf(TimelineEvent event) {
         return isSentence(event) ? event.text() : event.subject() + " " + event.text();
     }
 
@@ -235,13 +241,13 @@ public record Evidence(
     }
 
     /** Returns an event, a record or a finding as the texts and the page show it. */
-    static String shortened(Object line) {
+    public static String shortened(Object line) {
         return Html.shortened(
                 RecordText.legible(Secrets.KNOWN.hide(Html.shortened(line.toString(), LONGEST_LINE))), LONGEST_LINE);
     }
 
     /** Returns the events after the last reset. Those before it belong to other tests. */
-    List<TimelineEvent> sinceReset() {
+    public List<TimelineEvent> sinceReset() {
         for (int i = events.size() - 1; i >= 0; i--) {
             TimelineEvent event = events.get(i);
             if (event.kind() == Kind.FAULT

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
+import io.tidemark.internal.explain.evidence.EvidencePage;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

@@ -3,7 +3,7 @@ package io.tidemark.internal.explain.livepage;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.evidence.Evidence;
-import io.tidemark.evidence.EvidenceViews;
+import io.tidemark.internal.explain.evidence.EvidenceViews;
 import io.tidemark.internal.explain.livepage.story.Story;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.internal.support.html.HtmlTable;

@@ -8,7 +8,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.evidence.Evidence;
-import io.tidemark.evidence.EvidenceSecrets;
+import io.tidemark.internal.explain.evidence.EvidenceSecrets;
 import io.tidemark.security.Security;
 import io.tidemark.state.TimelineEvent;
 import java.io.IOException;

@@ -1,8 +1,9 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.evidence;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.evidence.Evidence;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.content.secrets.StoredSecrets;
@@ -34,7 +35,7 @@ public final class EvidenceSecrets {
         return hide(evidence, ClusterSecrets.of(cluster));
     }
 
-    static Evidence hide(Evidence evidence, Secrets secrets) {
+    public static Evidence hide(Evidence evidence, Secrets secrets) {
         return new Evidence(
                 secrets.hide(evidence.title()),
                 secrets.hide(evidence.description()),
@@ -56,7 +57,7 @@ public final class EvidenceSecrets {
         KnownSecrets.noteText(trace);
     }
 
-    static List<TimelineEvent> inEvents(List<TimelineEvent> events, Secrets secrets) {
+    public static List<TimelineEvent> inEvents(List<TimelineEvent> events, Secrets secrets) {
         return events.stream()
                 .map(event -> hasOnlyNames(event.kind())
                         ? event
@@ -78,7 +79,7 @@ public final class EvidenceSecrets {
         };
     }
 
-    static SortedMap<String, List<ReplicaRecord>> inRecords(
+    public static SortedMap<String, List<ReplicaRecord>> inRecords(
             SortedMap<String, List<ReplicaRecord>> records, Secrets secrets) {
         SortedMap<String, List<ReplicaRecord>> shown = new TreeMap<>(records);
         shown.replaceAll((partition, all) ->

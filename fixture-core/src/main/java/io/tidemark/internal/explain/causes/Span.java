@@ -1,4 +1,4 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.causes;
 
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param end the event that ended the transaction; null if it is still open
  * @param partitions the names of the transaction's partitions
  */
-record Span(
+public record Span(
         String transactionalId,
         TimelineEvent from,
         TimelineEvent last,
@@ -26,12 +26,12 @@ record Span(
         Set<String> partitions) {
     private static final String WITH = " with ";
 
-    Span {
+    public Span {
         partitions = Set.copyOf(partitions);
     }
 
     /** Returns all transactions, in the order in which they began. */
-    static List<Span> in(List<TimelineEvent> events) {
+    public static List<Span> in(List<TimelineEvent> events) {
         Map<TimelineEvent, Span> all = new LinkedHashMap<>();
         Map<String, Span> open = new LinkedHashMap<>();
         for (TimelineEvent event : events) {
@@ -63,12 +63,12 @@ record Span(
     }
 
     /** Returns the state as Kafka names it, for example {@code Ongoing}. */
-    String state() {
+    public String state() {
         int with = last.text().indexOf(WITH);
         return with < 0 ? last.text() : last.text().substring(0, with);
     }
 
-    boolean isOpen() {
+    public boolean isOpen() {
         return end == null;
     }
 }

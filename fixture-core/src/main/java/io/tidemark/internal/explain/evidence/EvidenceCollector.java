@@ -1,21 +1,26 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.evidence;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.HabitControl;
+import io.tidemark.evidence.Evidence;
 import io.tidemark.internal.content.logged.LoggedError;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.explain.causes.Cause;
+import io.tidemark.internal.explain.causes.CommitEvent;
 import io.tidemark.internal.explain.causes.ControllerCause;
 import io.tidemark.internal.explain.causes.Diagnosis;
 import io.tidemark.internal.explain.causes.Facts;
 import io.tidemark.internal.explain.causes.FailedAssertions;
 import io.tidemark.internal.explain.causes.FailedAssertions.Failed;
 import io.tidemark.internal.explain.causes.Failure;
+import io.tidemark.internal.explain.causes.FailureTrace;
+import io.tidemark.internal.explain.causes.Findings;
 import io.tidemark.internal.explain.causes.LastKill;
 import io.tidemark.internal.explain.causes.LeaderLog;
 import io.tidemark.internal.explain.causes.Links;
 import io.tidemark.internal.explain.causes.Moment;
+import io.tidemark.internal.explain.causes.PartitionFindings;
 import io.tidemark.internal.explain.causes.ServiceErrors;
 import io.tidemark.internal.explain.causes.Symptom;
 import io.tidemark.internal.nodes.account.Account;
@@ -54,12 +59,12 @@ import org.jspecify.annotations.Nullable;
  * Reads the evidence of a cluster in bounded memory. A part that cannot be read becomes a warning among the events, and
  * does not hide the others. Not thread-safe.
  */
-final class EvidenceCollector {
+public final class EvidenceCollector {
     /** The subject of the warnings about what is missing. */
     static final String SUBJECT = "evidence";
 
     /** The time of a test whose start is unknown. */
-    static final Duration WHOLE_LIFE = Duration.ofDays(10_000);
+    public static final Duration WHOLE_LIFE = Duration.ofDays(10_000);
 
     private static final int MOST_RECORDS = 2_000;
     private static final long MOST_BYTES = 8L << 20;
@@ -91,7 +96,7 @@ final class EvidenceCollector {
         volatile @Nullable EvidenceCollector collector;
     }
 
-    EvidenceCollector(Cluster cluster) {
+    public EvidenceCollector(Cluster cluster) {
         this.cluster = cluster;
         this.kept = cluster.isClosed() ? HabitControl.attached(cluster, Kept.class, Kept::new).collector : null;
     }
@@ -150,7 +155,7 @@ final class EvidenceCollector {
     }
 
     /** @param testTime null to look for no causes */
-    Evidence collect(String title, @Nullable Throwable failure, @Nullable Duration testTime) {
+    public Evidence collect(String title, @Nullable Throwable failure, @Nullable Duration testTime) {
         Optional<When> testStart = Optional.ofNullable(testTime)
                 .map(time -> ClusterAccount.at(cluster, System.nanoTime() - time.toNanos()));
         if (kept == null) {

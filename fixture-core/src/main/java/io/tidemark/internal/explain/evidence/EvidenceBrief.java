@@ -1,8 +1,10 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.evidence;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.evidence.Evidence;
 import io.tidemark.internal.explain.causes.Cause.Weight;
+import io.tidemark.internal.explain.causes.Findings;
 import io.tidemark.state.PartitionState;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.causes;
 
+import io.tidemark.evidence.Evidence;
 import io.tidemark.internal.explain.causes.Cause.Weight;
-import io.tidemark.internal.explain.causes.Links;
-import io.tidemark.internal.explain.causes.Symptom;
+import io.tidemark.internal.explain.evidence.EvidenceCollector;
 import io.tidemark.internal.observe.timeline.ClusterTimeline;
 import io.tidemark.internal.observe.timeline.FaultLog;
 import io.tidemark.internal.support.html.Html;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * Describes conspicuous facts about a cluster in sentences: first the causes of the failure, then the state of partitions and
  * groups, and last the faults.
  */
-final class Findings {
+public final class Findings {
     private static final Set<String> HEALS = Set.of(FaultLog.HEALED, FaultLog.LINKS_HEALED, "healed", "disk: healed");
     private static final int MOST_REFUSALS = 5;
     private static final int MOST_OF_A_KIND = 10;
@@ -79,7 +79,7 @@ final class Findings {
     }
 
     /** Returns the event that says that the test has not used a partition. */
-    static TimelineEvent unused(PartitionState partition, long timeMs) {
+    public static TimelineEvent unused(PartitionState partition, long timeMs) {
         return new TimelineEvent(timeMs, Kind.CONNECTION, FaultLog.TEST, UNUSED + partition.name());
     }
 
@@ -104,7 +104,7 @@ final class Findings {
     }
 
     /** Returns true if a finding may explain the failure, and does not only say what else has happened. */
-    static boolean hasCause(Evidence evidence) {
+    public static boolean hasCause(Evidence evidence) {
         return withoutFaults(evidence).explaining > 0;
     }
 
@@ -127,7 +127,7 @@ final class Findings {
         }
     }
 
-    static List<String> of(Evidence evidence) {
+    public static List<String> of(Evidence evidence) {
         Findings findings = withoutFaults(evidence);
         if (hasFaults(evidence)) {
             findings.faults();
@@ -139,7 +139,7 @@ final class Findings {
     }
 
     /** Returns the findings that depend on the symptom and on the moment, in the form in which a later evidence keeps them. */
-    static List<TimelineEvent> asEvents(Evidence then, Symptom symptom, @Nullable Links links, long timeMs) {
+    public static List<TimelineEvent> asEvents(Evidence then, Symptom symptom, @Nullable Links links, long timeMs) {
         Findings findings = new Findings(then, links);
         findings.describe(symptom);
         Map<String, String> subjects = new HashMap<>();
@@ -235,14 +235,14 @@ final class Findings {
     }
 
     /** Returns true for a warning that names a cause, and is more than a hint. */
-    static boolean isLikelyCause(TimelineEvent event) {
+    public static boolean isLikelyCause(TimelineEvent event) {
         return event.kind() == Kind.WARNING
                 && (event.subject().equals(Weight.HARM.subject())
                         || event.subject().equals(Weight.UNUSUAL.subject()));
     }
 
     /** Returns true if this test has done something to the cluster. Each test of a class may end with a heal. */
-    static boolean hasFaults(Evidence evidence) {
+    public static boolean hasFaults(Evidence evidence) {
         long testStartMs = evidence.testStartMs();
         return evidence.sinceReset().stream()
                 .filter(event -> event.timestampMs() >= testStartMs)
@@ -267,7 +267,7 @@ final class Findings {
     }
 
     /** Returns true for a warning that the evidence is incomplete. */
-    static boolean isGap(TimelineEvent event) {
+    public static boolean isGap(TimelineEvent event) {
         return event.kind() == Kind.WARNING
                 && (event.subject().equals(ClusterTimeline.SUBJECT)
                         || event.subject().equals(EvidenceCollector.SUBJECT));

@@ -1,5 +1,7 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.evidence;
 
+import io.tidemark.evidence.Evidence;
+import io.tidemark.internal.explain.causes.Span;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaHistory.Moment;

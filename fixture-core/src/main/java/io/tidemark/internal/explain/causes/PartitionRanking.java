@@ -1,5 +1,6 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.causes;
 
+import io.tidemark.evidence.Evidence;
 import io.tidemark.state.PartitionState;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -7,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Orders the partitions of the application's topics by how likely they explain a failure. Not thread-safe. */
-final class PartitionRanking {
+public final class PartitionRanking {
     private enum Rank {
         NAMED,
         TOPIC_NAMED,
@@ -21,11 +22,11 @@ final class PartitionRanking {
     private final Evidence evidence;
     private final Map<String, Rank> ranks = new HashMap<>();
 
-    PartitionRanking(Evidence evidence) {
+    public PartitionRanking(Evidence evidence) {
         this.evidence = evidence;
     }
 
-    List<PartitionState> sorted() {
+    public List<PartitionState> sorted() {
         return evidence.partitions().stream()
                 .filter(partition -> !partition.topic().startsWith("__"))
                 .sorted(Comparator.comparing(this::rankOf)
@@ -35,7 +36,7 @@ final class PartitionRanking {
     }
 
     /** Returns true if the failure names the partition or its topic, or if something is wrong with it. */
-    boolean isSuspect(PartitionState partition) {
+    public boolean isSuspect(PartitionState partition) {
         return rankOf(partition) != Rank.HEALTHY;
     }
 

@@ -1,7 +1,9 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.evidence;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.ReplicaSnapshot;
+import io.tidemark.evidence.Evidence;
+import io.tidemark.internal.explain.causes.PartitionFindings;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.internal.support.html.HtmlTable;
 import io.tidemark.state.PartitionState;

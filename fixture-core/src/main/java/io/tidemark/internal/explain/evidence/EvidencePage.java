@@ -1,5 +1,9 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.evidence;
 
+import io.tidemark.evidence.Evidence;
+import io.tidemark.internal.explain.causes.FailureTrace;
+import io.tidemark.internal.explain.causes.Findings;
+import io.tidemark.internal.explain.causes.PartitionRanking;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.TimelineEvent;
@@ -7,7 +11,7 @@ import io.tidemark.state.TimelineEvent.Kind;
 import java.util.List;
 
 /** Renders the evidence as an HTML page: the failure, the findings, the partitions, the events and the stack trace. */
-final class EvidencePage {
+public final class EvidencePage {
     private static final int MOST_LINES = 40;
     private static final int MOST_UNFOLDED = 4;
 
@@ -20,7 +24,7 @@ final class EvidencePage {
         this.views = new EvidenceViews(evidence);
     }
 
-    static String of(Evidence evidence) {
+    public static String of(Evidence evidence) {
         EvidencePage page = new EvidencePage(evidence);
         String body;
         try {

@@ -1,6 +1,6 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.causes;
 
-import io.tidemark.internal.explain.causes.Symptom;
+import io.tidemark.evidence.Evidence;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.RecordText;

@@ -1,4 +1,4 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.evidence;
 
 import java.util.Collection;
 import java.util.TreeMap;

@@ -1,4 +1,4 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.evidence;
 
 import static io.tidemark.internal.support.html.Html.escaped;
 

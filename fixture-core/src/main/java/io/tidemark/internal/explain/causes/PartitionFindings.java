@@ -1,7 +1,8 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.causes;
 
 import io.tidemark.broker.metadata.ConfigResource;
 import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.evidence.Evidence;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
 import io.tidemark.state.TimelineEvent;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Describes what is wrong with partitions, in one sentence for all partitions that have the same cause. */
-final class PartitionFindings {
+public final class PartitionFindings {
     private static final String MIN_ISR = "min.insync.replicas=";
     private static final int MOST_NAMES = 4;
 
@@ -28,7 +29,7 @@ final class PartitionFindings {
     private final Set<String> harmless = new HashSet<>();
 
     /** @param isShown selects the partitions */
-    PartitionFindings(Evidence evidence, Predicate<PartitionState> isShown) {
+    public PartitionFindings(Evidence evidence, Predicate<PartitionState> isShown) {
         this.evidence = evidence;
         for (PartitionState partition : new PartitionRanking(evidence).sorted()) {
             if (isShown.test(partition)) {
@@ -41,13 +42,13 @@ final class PartitionFindings {
     }
 
     /** Returns false for a partition about which there is nothing to say. */
-    static boolean isImpaired(PartitionState partition) {
+    public static boolean isImpaired(PartitionState partition) {
         return partition.leader().isEmpty()
                 || partition.isr().size() < partition.replicaIds().size()
                 || !partition.lastStableOffset().equals(partition.highWatermark());
     }
 
-    List<String> sentences(boolean withHarmful, boolean withHarmless) {
+    public List<String> sentences(boolean withHarmful, boolean withHarmless) {
         return byCause.entrySet().stream()
                 .filter(cause -> harmless.contains(cause.getKey()) ? withHarmless : withHarmful)
                 .map(cause -> sentence(cause.getKey(), cause.getValue()))

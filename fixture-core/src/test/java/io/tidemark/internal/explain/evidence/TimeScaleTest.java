@@ -1,4 +1,4 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.evidence;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;

@@ -1,4 +1,4 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.causes;
 
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
@@ -17,16 +17,16 @@ import java.util.regex.Pattern;
  * @param partition the partition's name, for example {@code orders-0}
  * @param offset the committed offset
  */
-record CommitEvent(TimelineEvent event, String group, String partition, long offset) {
+public record CommitEvent(TimelineEvent event, String group, String partition, long offset) {
     private static final Pattern TEXT = Pattern.compile("committed (\\d+) of (.+)");
     private static final Pattern REMOVAL = Pattern.compile("(?:no longer has an offset|committed -\\d+) of (.+)");
 
-    static List<CommitEvent> in(List<TimelineEvent> events) {
+    public static List<CommitEvent> in(List<TimelineEvent> events) {
         return events.stream().flatMap(event -> of(event).stream()).toList();
     }
 
     /** Returns the committed offsets after these events, by group id and then by partition name. */
-    static Map<String, Map<String, Long>> latest(List<TimelineEvent> events) {
+    public static Map<String, Map<String, Long>> latest(List<TimelineEvent> events) {
         Map<String, Map<String, Long>> latest = new TreeMap<>();
         events.forEach(event -> apply(event, latest));
         return latest;

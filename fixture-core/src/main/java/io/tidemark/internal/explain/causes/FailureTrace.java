@@ -1,7 +1,6 @@
-package io.tidemark.evidence;
+package io.tidemark.internal.explain.causes;
 
 import io.tidemark.internal.content.logged.RootCause;
-import io.tidemark.internal.explain.causes.Symptom;
 import io.tidemark.internal.support.html.Html;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,7 +13,7 @@ import java.util.stream.Collectors;
  *
  * @param text its printed stack trace; empty if there was no failure
  */
-record FailureTrace(String text) {
+public record FailureTrace(String text) {
     private static final int MESSAGE_LINES = 6;
     private static final int LONGEST_MESSAGE = 20_000;
     private static final int LONGEST_TRACE = 300_000;
@@ -24,7 +23,7 @@ record FailureTrace(String text) {
     private static final Pattern JDK_FRAME = Pattern.compile("\\s+at (?:java|jdk)\\.");
 
     /** Prints a failure. Long messages are cut one by one, so that the frames after them stay. */
-    static FailureTrace of(Throwable failure) {
+    public static FailureTrace of(Throwable failure) {
         StringWriter trace = new StringWriter() {
             @Override
             public void write(String part, int from, int length) {
@@ -57,7 +56,7 @@ record FailureTrace(String text) {
     }
 
     /** Returns the first lines of the message, and the root cause unless they have it. */
-    String messageWithRoot() {
+    public String messageWithRoot() {
         String message = message();
         return message
                 + RootCause.inTrace(text)
@@ -81,7 +80,7 @@ record FailureTrace(String text) {
     }
 
     /** Returns the trace with the frames of JUnit and the build tool folded, and those of the JDK next to them. */
-    String toHtml() {
+    public String toHtml() {
         StringBuilder html = new StringBuilder("<div class=\"trace\">");
         List<String> lines = text.lines().toList();
         int from = 0;
