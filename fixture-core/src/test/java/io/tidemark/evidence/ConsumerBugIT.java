@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
-import io.tidemark.internal.explain.evidence.EvidencePage;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -15,10 +16,14 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The evidence of an application that commits three orders and does not write an invoice for each. */
 class ConsumerBugIT {
     private static final String NO_OUTPUT = "Group billing committed, but no output came of it: ";
+
+    @TempDir
+    private Path folder;
 
     private final Cluster cluster = Cluster.builder()
             .brokers(3)
@@ -52,7 +57,7 @@ class ConsumerBugIT {
         write("invoices", "a", "c");
         assertThat(evidence().findings())
                 .contains(NO_OUTPUT + "orders-0 offset 1 (key <b>). There is no record with such a key in invoices.");
-        assertThat(EvidencePage.of(evidence())).contains("(key &lt;b&gt;)");
+        assertThat(page()).contains("(key &lt;b&gt;)");
 
         write("invoices", "<b>");
         assertThat(evidence().findings()).doesNotContain(NO_OUTPUT);
@@ -79,9 +84,9 @@ class ConsumerBugIT {
     }
 
     @Test
-    void showsTheFailedTopicFirstAndEachCauseOnce() {
+    void showsTheFailedTopicFirstAndEachCauseOnce() throws IOException {
         cluster.awaitHealthy(Duration.ofSeconds(30));
-        assertThat(EvidencePage.of(evidence()))
+        assertThat(page())
                 .containsSubsequence(
                         ">invoices-0</text>", ">orders-0</text>", "<summary>22 healthy partitions", ">audit-0</text>")
                 .containsSubsequence(
@@ -98,6 +103,10 @@ class ConsumerBugIT {
                                         "24 partitions (invoices-0, orders-0, audit-0, audit-1 and 20 more) are under-replicated: broker 2 (killed) out of sync"));
         // .ci/pages checks this page in a browser.
         evidence().writeTo(Path.of("target", "evidence"));
+    }
+
+    private String page() throws IOException {
+        return Files.readString(evidence().writeTo(folder));
     }
 
     private Evidence evidence() {

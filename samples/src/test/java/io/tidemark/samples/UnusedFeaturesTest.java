@@ -130,6 +130,7 @@ class UnusedFeaturesTest {
                 "io.tidemark.internal.clients.time",
                 "io.tidemark.connect",
                 "io.tidemark.internal.explain.causes",
+                "io.tidemark.internal.explain.evidence",
                 "io.tidemark.internal.habits.effects",
                 "io.tidemark.evidence",
                 "io.tidemark.internal.support.html",

@@ -6,10 +6,10 @@ import io.tidemark.state.NodeState;
 import java.util.List;
 
 /** Finds a cluster that has lost its quorum of controllers. */
-public final class ControllerCause {
+final class ControllerCause {
     private ControllerCause() {}
 
-    public static List<Cause> of(ClusterState cluster, When now) {
+    static List<Cause> of(ClusterState cluster, When now) {
         if (cluster.controller().isPresent()) {
             return List.of();
         }

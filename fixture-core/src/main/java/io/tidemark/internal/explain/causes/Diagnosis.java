@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Puts all causes into the order in which they explain a failure. */
-public final class Diagnosis {
+final class Diagnosis {
     /** Bounds the searches whose cost grows with the square of the account. */
     static final int MOST_EXAMINED = 100;
 
@@ -45,7 +45,7 @@ public final class Diagnosis {
      *
      * @param errors those that the applications have logged
      */
-    public static List<Cause> of(
+    static List<Cause> of(
             Facts facts,
             Failure failure,
             List<SubscribedGroup> groupStates,
@@ -118,7 +118,7 @@ public final class Diagnosis {
     }
 
     /** Returns only what the applications and the services have told themselves. That needs no account of clients. */
-    public static List<Cause> ofErrors(
+    static List<Cause> ofErrors(
             Facts facts, Failure failure, List<LoggedError> errors, List<ServiceErrors.Report> ofServices) {
         Diagnosis all = new Diagnosis(failure);
         if (failure.symptom.kind() != Kind.UNRELATED) {

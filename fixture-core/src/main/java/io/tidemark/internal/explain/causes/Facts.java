@@ -9,7 +9,6 @@ import io.tidemark.internal.nodes.account.ErrorSeen;
 import io.tidemark.internal.nodes.account.ShareStep;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;
-import io.tidemark.internal.observe.timeline.FaultLog;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
@@ -31,7 +30,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a diagnosis knows, with the lookups that several causes need. */
-public final class Facts {
+final class Facts {
     private static final Pattern OF_A_FRAMEWORK = Pattern.compile(
             "_.*|.*-(changelog|repartition)|.*-subscription-(registration|response).*-topic|.*\\.internal|(.*\\.)?heartbeats");
     /** The clients with which a worker of Kafka Connect reads and writes its own topics. */
@@ -41,23 +40,23 @@ public final class Facts {
     final List<PartitionState> partitions;
     final SortedMap<TopicPartition, LeaderLog> logs = new TreeMap<>();
 
-    private final Supplier<List<TimelineEvent>> timeline;
+    private final Supplier<List<TimelineEvent>> events;
     private final Map<TopicPartition, List<Write>> writes;
     private final Map<TopicPartition, List<Delivery>> deliveries;
     private final Map<String, Boolean> ownTopics = new HashMap<>();
     private final Map<List<Object>, When> lastAppends = new HashMap<>();
     private final List<ShareStep> shareSteps;
-    private @Nullable Map<Kind, List<TimelineEvent>> events;
+    private @Nullable TestTimeline timeline;
 
-    /** @param timeline called at most once */
-    public Facts(
+    /** @param events called at most once */
+    Facts(
             Account account,
             List<PartitionState> partitions,
             List<LeaderLog> logs,
-            Supplier<List<TimelineEvent>> timeline) {
+            Supplier<List<TimelineEvent>> events) {
         this.account = account;
         this.partitions = partitions;
-        this.timeline = timeline;
+        this.events = events;
         shareSteps = account.clients().values().stream()
                 .flatMap(client -> client.shareSteps().stream())
                 .sorted(Comparator.comparingLong(
@@ -73,11 +72,15 @@ public final class Facts {
                 .forEach(client -> client.topics().forEach(topic -> ownTopics.put(topic, false)));
     }
 
-    Stream<TimelineEvent> events(Kind kind) {
-        if (events == null) {
-            events = timeline.get().stream().collect(Collectors.groupingBy(TimelineEvent::kind));
+    private TestTimeline timeline() {
+        if (timeline == null) {
+            timeline = new TestTimeline(events.get());
         }
-        return events.getOrDefault(kind, List.of()).stream();
+        return timeline;
+    }
+
+    Stream<TimelineEvent> events(Kind kind) {
+        return timeline().of(kind);
     }
 
     List<String> topics() {
@@ -90,8 +93,12 @@ public final class Facts {
 
     /** Returns false for the topics in which Kafka, Streams, Connect, MirrorMaker or a registry keep their own state. */
     boolean isOfApplication(String topic) {
-        return ownTopics.computeIfAbsent(
-                topic, name -> !OF_A_FRAMEWORK.matcher(name).matches());
+        return ownTopics.computeIfAbsent(topic, name -> !isOfFramework(name));
+    }
+
+    /** Returns true if the name alone shows that a topic is not the application's. */
+    static boolean isOfFramework(String topic) {
+        return OF_A_FRAMEWORK.matcher(topic).matches();
     }
 
     /** Returns the clients that do an application's work, and not that of a framework. */
@@ -155,10 +162,7 @@ public final class Facts {
 
     /** Returns true if an event is older than the test. */
     boolean isEarlier(TimelineEvent event) {
-        return events(Kind.CONNECTION)
-                .anyMatch(start -> start.subject().equals(FaultLog.TEST)
-                        && start.text().equals(FaultLog.BEGINS)
-                        && event.timestampMs() < start.timestampMs());
+        return timeline().isEarlier(event);
     }
 
     boolean wasDelivered(Write write) {

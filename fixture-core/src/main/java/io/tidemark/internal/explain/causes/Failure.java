@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * The failure that a diagnosis has to explain. It can watch the clients for a moment after the failure: an application goes on,
  * whereas a consumer of the test is no longer polled.
  */
-public final class Failure {
+final class Failure {
     private static final Duration INTERVAL = Duration.ofMillis(25);
     /** What a client may need between an answer and its next request. */
     private static final int REACTION_MS = 400;
@@ -57,7 +57,7 @@ public final class Failure {
      * @param killNanos from {@link LastKill}
      * @param later returns the account as it is now
      */
-    public Failure(
+    Failure(
             Symptom symptom,
             When testStart,
             Optional<Long> killNanos,
@@ -87,7 +87,7 @@ public final class Failure {
         return killNanos.filter(nanos -> nanos - when.nanos() < 0).isPresent();
     }
 
-    public Links links() {
+    Links links() {
         return links;
     }
 

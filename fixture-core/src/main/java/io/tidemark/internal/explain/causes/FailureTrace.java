@@ -5,8 +5,8 @@ import io.tidemark.internal.support.html.Html;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The failure of a test.
@@ -17,13 +17,12 @@ public record FailureTrace(String text) {
     private static final int MESSAGE_LINES = 6;
     private static final int LONGEST_MESSAGE = 20_000;
     private static final int LONGEST_TRACE = 300_000;
-    private static final Pattern RUNNER_FRAME =
-            Pattern.compile("\\s+at (?:\\S*/)?(?:org\\.junit|org\\.apache\\.maven|(?:worker\\.)?org\\.gradle"
-                    + "|com\\.intellij|org\\.eclipse\\.jdt|io\\.tidemark\\.junit5)\\.");
-    private static final Pattern JDK_FRAME = Pattern.compile("\\s+at (?:java|jdk)\\.");
 
     /** Prints a failure. Long messages are cut one by one, so that the frames after them stay. */
-    public static FailureTrace of(Throwable failure) {
+    public static FailureTrace of(@Nullable Throwable failure) {
+        if (failure == null) {
+            return new FailureTrace("");
+        }
         StringWriter trace = new StringWriter() {
             @Override
             public void write(String part, int from, int length) {
@@ -55,6 +54,10 @@ public record FailureTrace(String text) {
         }
     }
 
+    public boolean isEmpty() {
+        return text.isEmpty();
+    }
+
     /** Returns the first lines of the message, and the root cause unless they have it. */
     public String messageWithRoot() {
         String message = message();
@@ -77,28 +80,5 @@ public record FailureTrace(String text) {
     /** Returns true if the first lines of the message contain a name, and not just as a part of a longer one. */
     boolean names(String name) {
         return Symptom.timesIn(message(), name) > 0;
-    }
-
-    /** Returns the trace with the frames of JUnit and the build tool folded, and those of the JDK next to them. */
-    public String toHtml() {
-        StringBuilder html = new StringBuilder("<div class=\"trace\">");
-        List<String> lines = text.lines().toList();
-        int from = 0;
-        for (int to = 1; to <= lines.size(); to++) {
-            if (to == lines.size() || mayFold(lines.get(to)) != mayFold(lines.get(from))) {
-                List<String> run = lines.subList(from, to);
-                String block = Html.element("pre", String.join("\n", run));
-                boolean isFolded = run.size() > 1
-                        && run.stream()
-                                .anyMatch(line -> RUNNER_FRAME.matcher(line).lookingAt());
-                html.append(isFolded ? Html.folded(run.size() + " frames of JUnit", block) : block);
-                from = to;
-            }
-        }
-        return html.append("</div>\n").toString();
-    }
-
-    private static boolean mayFold(String line) {
-        return RUNNER_FRAME.matcher(line).lookingAt() || JDK_FRAME.matcher(line).lookingAt();
     }
 }

@@ -1,9 +1,6 @@
 package io.tidemark.internal.explain.causes;
 
-import io.tidemark.evidence.Evidence;
 import io.tidemark.internal.explain.causes.Cause.Weight;
-import io.tidemark.internal.explain.evidence.EvidenceCollector;
-import io.tidemark.internal.observe.timeline.ClusterTimeline;
 import io.tidemark.internal.observe.timeline.FaultLog;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.state.PartitionState;
@@ -17,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -28,7 +26,6 @@ import org.jspecify.annotations.Nullable;
  * groups, and last the faults.
  */
 public final class Findings {
-    private static final Set<String> HEALS = Set.of(FaultLog.HEALED, FaultLog.LINKS_HEALED, "healed", "disk: healed");
     private static final int MOST_REFUSALS = 5;
     private static final int MOST_OF_A_KIND = 10;
     private static final int MOST_GUESSES = 3;
@@ -47,27 +44,29 @@ public final class Findings {
 
     private static final String UNUSED = "has not used ";
 
-    private final Evidence evidence;
+    private final CollectedEvidence evidence;
+    private final TestTimeline timeline;
+
+    /** The events since the last reset. */
     private final List<TimelineEvent> events;
+
     private final List<String> found = new ArrayList<>();
 
     /** How many of the first findings may explain the failure. */
     private int explaining;
 
-    private final long testStartMs;
-
     /** Null if the findings are not for an assertion of Tidemark. */
     private final @Nullable Links links;
 
-    private Findings(Evidence evidence, @Nullable Links links) {
+    private Findings(CollectedEvidence evidence, @Nullable Links links) {
         this.evidence = evidence;
-        this.events = evidence.sinceReset();
-        this.testStartMs = evidence.testStartMs();
+        this.timeline = evidence.timeline();
+        this.events = timeline.sinceReset();
         this.links = links;
     }
 
     private boolean isEarlier(TimelineEvent event) {
-        return event.timestampMs() < testStartMs;
+        return timeline.isEarlier(event);
     }
 
     private boolean concerns(String topic) {
@@ -79,7 +78,7 @@ public final class Findings {
     }
 
     /** Returns the event that says that the test has not used a partition. */
-    public static TimelineEvent unused(PartitionState partition, long timeMs) {
+    static TimelineEvent unused(PartitionState partition, long timeMs) {
         return new TimelineEvent(timeMs, Kind.CONNECTION, FaultLog.TEST, UNUSED + partition.name());
     }
 
@@ -93,7 +92,7 @@ public final class Findings {
 
     /** Selects the partitions whose state may have come about in this test. */
     private Predicate<PartitionState> changedInTest() {
-        if (testStartMs == Long.MIN_VALUE || hasFaults(evidence)) {
+        if (!timeline.hasTestStart() || timeline.hasFaults()) {
             return partition -> true;
         }
         Set<String> changed = events.stream()
@@ -104,18 +103,26 @@ public final class Findings {
     }
 
     /** Returns true if a finding may explain the failure, and does not only say what else has happened. */
-    public static boolean hasCause(Evidence evidence) {
+    public static boolean hasCause(CollectedEvidence evidence) {
         return withoutFaults(evidence).explaining > 0;
     }
 
-    private static Findings withoutFaults(Evidence evidence) {
+    /** Returns the first finding, if the evidence has a cause that is more than a hint. */
+    public static Optional<String> causeOf(CollectedEvidence evidence) {
+        boolean hasMoreThanHints = evidence.timeline().of(Kind.WARNING).anyMatch(event -> Stream.of(
+                        Weight.HARM, Weight.UNUSUAL, Weight.PASSED)
+                .anyMatch(weight -> weight.subject().equals(event.subject())));
+        return hasMoreThanHints ? of(evidence).stream().findFirst() : Optional.empty();
+    }
+
+    private static Findings withoutFaults(CollectedEvidence evidence) {
         Findings findings = new Findings(evidence, null);
         findings.warnings("", event -> isMistake(event) && !findings.isEarlier(event));
         findings.explaining = findings.found.size();
-        if (evidence.events().stream().anyMatch(Findings::isAssertion)) {
-            evidence.events().stream().filter(Findings::isFinding).forEach(findings::addKept);
+        if (evidence.timeline().events().stream().anyMatch(Findings::isAssertion)) {
+            evidence.timeline().events().stream().filter(Findings::isFinding).forEach(findings::addKept);
         } else {
-            findings.describe(Symptom.of(evidence.failure()));
+            findings.describe(Symptom.of(evidence.failure().text()));
         }
         return findings;
     }
@@ -127,19 +134,19 @@ public final class Findings {
         }
     }
 
-    public static List<String> of(Evidence evidence) {
+    public static List<String> of(CollectedEvidence evidence) {
         Findings findings = withoutFaults(evidence);
-        if (hasFaults(evidence)) {
+        if (findings.timeline.hasFaults()) {
             findings.faults();
         }
         findings.warnings(EARLIER, event -> isMistake(event) && findings.isEarlier(event));
         findings.earlierFaults();
-        findings.warnings("", Findings::isGap);
-        return findings.found.stream().map(Evidence::shortened).toList();
+        findings.warnings("", Gaps::isGap);
+        return findings.found.stream().map(CollectedEvidence::shortened).toList();
     }
 
     /** Returns the findings that depend on the symptom and on the moment, in the form in which a later evidence keeps them. */
-    public static List<TimelineEvent> asEvents(Evidence then, Symptom symptom, @Nullable Links links, long timeMs) {
+    static List<TimelineEvent> asEvents(CollectedEvidence then, Symptom symptom, @Nullable Links links, long timeMs) {
         Findings findings = new Findings(then, links);
         findings.describe(symptom);
         Map<String, String> subjects = new HashMap<>();
@@ -154,7 +161,7 @@ public final class Findings {
     }
 
     private static boolean isMistake(TimelineEvent event) {
-        return !isGap(event) && !isFinding(event) && !isAssertion(event);
+        return !Gaps.isGap(event) && !isFinding(event) && !isAssertion(event);
     }
 
     private static boolean isAssertion(TimelineEvent event) {
@@ -190,12 +197,12 @@ public final class Findings {
                         /* withHarmful= */ !mayExplain && symptom.kind() != Symptom.Kind.UNRELATED,
                         /* withHarmless= */ true));
         // Healthy applications show these too, so they count only beside faults, or for a failure about offsets.
-        boolean showsGroups = evidence.failure().isEmpty() || hasFaults(evidence) || symptom.isAboutOffsets();
+        boolean showsGroups = evidence.failure().isEmpty() || timeline.hasFaults() || symptom.isAboutOffsets();
         if (showsGroups) {
             emptyGroups();
         }
         // Without the requests of clients, only the lag shows that a group is behind.
-        if (showsGroups || events.stream().anyMatch(Findings::isGap)) {
+        if (showsGroups || events.stream().anyMatch(Gaps::isGap)) {
             lags();
         }
         if (isAboutState && found.size() > explained) {
@@ -234,25 +241,9 @@ public final class Findings {
                 : eventsOf(Kind.WARNING).stream().filter(likely::contains).toList();
     }
 
-    /** Returns true for a warning that names a cause, and is more than a hint. */
-    public static boolean isLikelyCause(TimelineEvent event) {
-        return event.kind() == Kind.WARNING
-                && (event.subject().equals(Weight.HARM.subject())
-                        || event.subject().equals(Weight.UNUSUAL.subject()));
-    }
-
-    /** Returns true if this test has done something to the cluster. Each test of a class may end with a heal. */
-    public static boolean hasFaults(Evidence evidence) {
-        long testStartMs = evidence.testStartMs();
-        return evidence.sinceReset().stream()
-                .filter(event -> event.timestampMs() >= testStartMs)
-                .anyMatch(event -> event.kind() == Kind.TRIGGERED
-                        || (event.kind() == Kind.FAULT && !HEALS.contains(event.text())));
-    }
-
     /** Returns the first causes of a weight. Of a failure that is only a text, those about a topic that it names are preferred. */
     private List<TimelineEvent> causes(Weight weight, Symptom symptom) {
-        FailureTrace failure = new FailureTrace(new FailureTrace(evidence.failure()).message());
+        FailureTrace failure = evidence.failure();
         List<String> named = evidence.partitions().stream()
                 .filter(partition -> symptom.topic().isEmpty()
                         && (failure.names(partition.topic()) || failure.names(partition.name())))
@@ -264,13 +255,6 @@ public final class Findings {
                 .sorted(Comparator.comparing(event -> named.stream().noneMatch(event.text()::contains)))
                 .limit(weight == Weight.HARM ? MOST_OF_A_KIND : MOST_GUESSES)
                 .toList();
-    }
-
-    /** Returns true for a warning that the evidence is incomplete. */
-    public static boolean isGap(TimelineEvent event) {
-        return event.kind() == Kind.WARNING
-                && (event.subject().equals(ClusterTimeline.SUBJECT)
-                        || event.subject().equals(EvidenceCollector.SUBJECT));
     }
 
     private void addFirstOf(Collection<String> sentences) {
@@ -342,7 +326,7 @@ public final class Findings {
         evidence.lags().forEach((group, lags) -> {
             String unread = lags.entrySet().stream()
                     .filter(lag -> lag.getValue() > 0 && concernsPartition(lag.getKey()))
-                    .map(lag -> lag.getValue() + (lag.getValue() == 1 ? " record" : " records") + " of " + lag.getKey()
+                    .map(lag -> Words.count(lag.getValue(), "record") + " of " + lag.getKey()
                             + from(committed.getOrDefault(group, Map.of()).get(lag.getKey())))
                     .collect(Collectors.joining(", "));
             if (!unread.isEmpty()) {
@@ -397,13 +381,13 @@ public final class Findings {
             found.add(all.stream()
                     .skip(earlier)
                     .map(event -> "\n    " + timeOf(event) + "  "
-                            + Html.shortened(Evidence.statementOf(event), LONGEST_FAULT))
+                            + Html.shortened(TestTimeline.statementOf(event), LONGEST_FAULT))
                     .collect(Collectors.joining(
                             "", heading + (earlier == 0 ? "" : "the last " + LAST_FAULTS + " of ") + all.size(), "")));
         }
     }
 
     private String timeOf(TimelineEvent event) {
-        return "+" + (event.timestampMs() - evidence.startMs()) + " ms";
+        return timeline.timeOf(event.timestampMs());
     }
 }

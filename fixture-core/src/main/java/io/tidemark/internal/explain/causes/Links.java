@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
  * the writers or the missing record show that it is something else. An assertion of another library names no topic, so each topic that
  * this test has used counts for it.
  */
-public final class Links {
+final class Links {
     /** The links, the closest first. */
     enum Closeness {
         RECORD,
@@ -251,7 +251,7 @@ public final class Links {
     }
 
     /** Returns true if the state of a topic's partitions can matter to the assertion. A topic without a leader cannot be used at all. */
-    public boolean concerns(String topic) {
+    boolean concerns(String topic) {
         return checked.isEmpty()
                 || includes(topic)
                 || !facts.isOfApplication(topic)
@@ -263,7 +263,7 @@ public final class Links {
     }
 
     /** Returns true if neither the failure nor a client that was active in this test has named the topic of a partition. */
-    public boolean isUntouched(PartitionState partition) {
+    boolean isUntouched(PartitionState partition) {
         String topic = partition.topic();
         return account.hasAllWrites()
                 && facts.isOfApplication(topic)
@@ -276,7 +276,7 @@ public final class Links {
     }
 
     /** Returns false if the clients that the brokers have refused are known, and none of them is linked to the assertion. */
-    public boolean concernsRefusals() {
+    boolean concernsRefusals() {
         List<ErrorSeen> refused = account.errors().stream()
                 .filter(seen -> ClientCauses.isOfRights(seen.error()) && !facts.isInjected(seen))
                 .toList();

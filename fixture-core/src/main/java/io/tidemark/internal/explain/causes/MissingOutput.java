@@ -1,7 +1,5 @@
 package io.tidemark.internal.explain.causes;
 
-import io.tidemark.evidence.Evidence;
-import io.tidemark.internal.support.html.Html;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
@@ -30,14 +28,6 @@ import java.util.stream.Stream;
  */
 final class MissingOutput {
     private static final int MOST_SHOWN = 3;
-    private static final int MOST_COMPARED = 100;
-    private static final int LONGEST_KEY = 40;
-
-    /**
-     * Services such as a schema registry ({@code _schemas}) keep their state in topics with this prefix. The pages show
-     * these topics and hide only Kafka's own ({@code __}), but neither kind is the output of an application.
-     */
-    private static final String NO_OUTPUT_PREFIX = "_";
 
     /** The groups of the fixture's consumers, with which a test reads and writes nothing. */
     private static final Pattern FIXTURE_GROUP = Pattern.compile("group-[\\p{XDigit}-]{36}");
@@ -59,23 +49,16 @@ final class MissingOutput {
         @Override
         public String toString() {
             String key = RecordText.exactKey(record);
-            return partition + " offset " + record.offset()
-                    + (key == null
-                            ? ""
-                            : " (key "
-                                    + Html.shortened(
-                                            RecordText.printed(key).replaceAll("[\\t\\r\\n]", " "), LONGEST_KEY)
-                                    + ")");
+            return partition + " offset " + record.offset() + (key == null ? "" : " (key " + Words.shown(key) + ")");
         }
     }
 
-    private MissingOutput(Evidence evidence, String checked) {
+    private MissingOutput(CollectedEvidence evidence, String checked) {
         this.checked = checked;
-        long testStartMs = evidence.testStartMs();
-        committedEarlier = CommitEvent.latest(evidence.sinceReset().stream()
-                .filter(event -> event.timestampMs() < testStartMs)
+        committedEarlier = CommitEvent.latest(evidence.timeline().sinceReset().stream()
+                .filter(evidence.timeline()::isEarlier)
                 .toList());
-        failure = new FailureTrace(evidence.failure());
+        failure = evidence.failure();
         partitions = evidence.partitions();
         for (PartitionState partition : partitions) {
             List<ReplicaRecord> all = evidence.records().getOrDefault(partition.name(), List.of());
@@ -100,11 +83,12 @@ final class MissingOutput {
     }
 
     /** @param mayBeInput selects the topics that are linked to the failure */
-    static List<String> of(Evidence evidence, Symptom symptom, Predicate<String> mayBeInput) {
+    static List<String> of(CollectedEvidence evidence, Symptom symptom, Predicate<String> mayBeInput) {
         if (evidence.failure().isEmpty()) {
             return List.of();
         }
-        Map<String, Map<String, Long>> offsets = CommitEvent.latest(evidence.sinceReset());
+        Map<String, Map<String, Long>> offsets =
+                CommitEvent.latest(evidence.timeline().sinceReset());
         offsets.keySet().removeIf(FIXTURE_GROUP.asMatchPredicate());
         if (offsets.isEmpty()) {
             return List.of();
@@ -154,7 +138,7 @@ final class MissingOutput {
         return outputs.stream().anyMatch(symptom::isAbout)
                 || symptom.counts().filter(both -> both.actual() == count).isPresent()
                 || lost.stream()
-                        .limit(MOST_COMPARED)
+                        .limit(Diagnosis.MOST_EXAMINED)
                         .flatMap(input ->
                                 Stream.of(RecordText.exactKey(input.record()), RecordText.exactValue(input.record())))
                         .anyMatch(text -> text != null && symptom.names(text));
@@ -166,11 +150,7 @@ final class MissingOutput {
                 .map(topic -> keysByTopic.getOrDefault(topic, Set.of()))
                 .toList();
         Map<String, Set<ByteBuffer>> outputs = new TreeMap<>(keysByTopic);
-        outputs.keySet()
-                .removeIf(topic -> inputTopics.contains(topic)
-                        || topic.startsWith(NO_OUTPUT_PREFIX)
-                        || topic.endsWith("-changelog")
-                        || topic.endsWith("-repartition"));
+        outputs.keySet().removeIf(topic -> inputTopics.contains(topic) || Facts.isOfFramework(topic));
         outputs.keySet().removeAll(incompleteTopics);
         outputs.values().removeIf(keys -> !keys.stream().allMatch(key -> isInAny(inputKeys, key)));
         outputs.keySet().removeIf(topic -> inputTopics.stream().noneMatch(input -> mayFollow(input, topic)));

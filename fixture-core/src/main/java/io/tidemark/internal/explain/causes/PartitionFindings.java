@@ -2,7 +2,6 @@ package io.tidemark.internal.explain.causes;
 
 import io.tidemark.broker.metadata.ConfigResource;
 import io.tidemark.broker.types.InternalTopics;
-import io.tidemark.evidence.Evidence;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
 import io.tidemark.state.TimelineEvent;
@@ -22,15 +21,17 @@ public final class PartitionFindings {
     private static final String MIN_ISR = "min.insync.replicas=";
     private static final int MOST_NAMES = 4;
 
-    private final Evidence evidence;
+    private final CollectedEvidence evidence;
+    private final TestTimeline timeline;
     /** By the end of the sentence about several partitions: their names, and the sentence about each one alone. */
     private final Map<String, Map<String, String>> byCause = new LinkedHashMap<>();
     /** The causes with which partitions still serve their clients. */
     private final Set<String> harmless = new HashSet<>();
 
     /** @param isShown selects the partitions */
-    public PartitionFindings(Evidence evidence, Predicate<PartitionState> isShown) {
+    public PartitionFindings(CollectedEvidence evidence, Predicate<PartitionState> isShown) {
         this.evidence = evidence;
+        this.timeline = evidence.timeline();
         for (PartitionState partition : new PartitionRanking(evidence).sorted()) {
             if (isShown.test(partition)) {
                 leader(partition);
@@ -42,7 +43,7 @@ public final class PartitionFindings {
     }
 
     /** Returns false for a partition about which there is nothing to say. */
-    public static boolean isImpaired(PartitionState partition) {
+    static boolean isImpaired(PartitionState partition) {
         return partition.leader().isEmpty()
                 || partition.isr().size() < partition.replicaIds().size()
                 || !partition.lastStableOffset().equals(partition.highWatermark());
@@ -84,7 +85,7 @@ public final class PartitionFindings {
             add(
                     partition,
                     "have no leader: no client can write to them or read from them" + replicas,
-                    " has no leader" + since(lastOf(Kind.LEADER, partition.name()))
+                    " has no leader" + since(lastOf(partition, Kind.LEADER))
                             + ": no client can write to it or read from it. Its ISR is " + partition.isr() + replicas);
         }
     }
@@ -102,7 +103,7 @@ public final class PartitionFindings {
                     partition,
                     "refuse writes with acks=all: their ISR" + cause,
                     " refuses writes with acks=all"
-                            + since(later(lastOf(Kind.ISR, Kind.LEADER, partition.name()), setting)) + ": its ISR "
+                            + since(later(lastOf(partition, Kind.ISR, Kind.LEADER), setting)) + ": its ISR "
                             + partition.isr()
                             + cause);
         } else {
@@ -145,7 +146,7 @@ public final class PartitionFindings {
         if (stable.isEmpty() || committed.isEmpty() || stable.getAsLong() >= committed.getAsLong()) {
             return;
         }
-        String who = Span.in(evidence.events()).stream()
+        String who = Span.in(timeline.events()).stream()
                 .filter(span -> span.isOpen() && span.partitions().contains(partition.name()))
                 .map(span -> "transaction " + span.transactionalId() + ", " + span.state() + since(span.from())
                         + (span.state().equals("Ongoing") ? " and not committed" : ""))
@@ -163,8 +164,8 @@ public final class PartitionFindings {
 
     /** Returns false if the events may lack a transaction, because the log of a coordinator was not read. */
     private boolean knowsAllTransactions() {
-        boolean hasEvents = evidence.events().stream().anyMatch(event -> event.kind() == Kind.TRANSACTION);
-        return evidence.events().stream().noneMatch(Findings::isGap)
+        boolean hasEvents = timeline.events().stream().anyMatch(event -> event.kind() == Kind.TRANSACTION);
+        return timeline.events().stream().noneMatch(Gaps::isGap)
                 && evidence.partitions().stream()
                         .filter(partition -> partition.topic().equals(InternalTopics.TRANSACTION_STATE))
                         .map(PartitionState::highWatermark)
@@ -175,7 +176,7 @@ public final class PartitionFindings {
     private @Nullable TimelineEvent minIsrSetting(String topic) {
         TimelineEvent ofTopic = null;
         TimelineEvent ofBrokers = null;
-        for (TimelineEvent event : evidence.events()) {
+        for (TimelineEvent event : timeline.events()) {
             if (event.kind() == Kind.TOPIC
                     && event.subject().equals(topic)
                     && event.text().equals("deleted")) {
@@ -197,25 +198,15 @@ public final class PartitionFindings {
         return one != null && other != null && other.timestampMs() > one.timestampMs() ? other : one;
     }
 
-    private @Nullable TimelineEvent lastOf(Kind kind, String subject) {
-        return lastOf(kind, kind, subject);
-    }
-
-    private @Nullable TimelineEvent lastOf(Kind kind, Kind other, String subject) {
-        TimelineEvent last = null;
-        for (TimelineEvent event : evidence.events()) {
-            if ((event.kind() == kind || event.kind() == other)
-                    && event.subject().equals(subject)) {
-                last = event;
-            }
-        }
-        return last;
+    private @Nullable TimelineEvent lastOf(PartitionState partition, Kind... kinds) {
+        List<TimelineEvent> all = timeline.about(partition.name(), kinds);
+        return all.isEmpty() ? null : all.get(all.size() - 1);
     }
 
     private String since(@Nullable TimelineEvent event) {
         return event == null
                 ? ""
-                : " since +" + (event.timestampMs() - evidence.startMs()) + " ms"
-                        + (event.timestampMs() < evidence.testStartMs() ? " (before this test)" : "");
+                : " since " + timeline.timeOf(event.timestampMs())
+                        + (timeline.isEarlier(event) ? " (before this test)" : "");
     }
 }

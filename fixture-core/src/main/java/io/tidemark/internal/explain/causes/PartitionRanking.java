@@ -1,6 +1,5 @@
 package io.tidemark.internal.explain.causes;
 
-import io.tidemark.evidence.Evidence;
 import io.tidemark.state.PartitionState;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,10 +18,10 @@ public final class PartitionRanking {
         HEALTHY
     }
 
-    private final Evidence evidence;
+    private final CollectedEvidence evidence;
     private final Map<String, Rank> ranks = new HashMap<>();
 
-    public PartitionRanking(Evidence evidence) {
+    public PartitionRanking(CollectedEvidence evidence) {
         this.evidence = evidence;
     }
 
@@ -42,11 +41,10 @@ public final class PartitionRanking {
 
     private Rank rankOf(PartitionState partition) {
         return ranks.computeIfAbsent(partition.name(), name -> {
-            FailureTrace failure = new FailureTrace(evidence.failure());
-            if (failure.names(name)) {
+            if (evidence.failure().names(name)) {
                 return Rank.NAMED;
             }
-            return failure.names(partition.topic()) ? Rank.TOPIC_NAMED : healthOf(partition);
+            return evidence.failure().names(partition.topic()) ? Rank.TOPIC_NAMED : healthOf(partition);
         });
     }
 

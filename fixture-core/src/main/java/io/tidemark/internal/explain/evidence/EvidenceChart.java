@@ -1,7 +1,8 @@
 package io.tidemark.internal.explain.evidence;
 
-import io.tidemark.evidence.Evidence;
+import io.tidemark.internal.explain.causes.CollectedEvidence;
 import io.tidemark.internal.explain.causes.Span;
+import io.tidemark.internal.explain.causes.TestTimeline;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaHistory.Moment;
@@ -34,16 +35,16 @@ final class EvidenceChart {
     private static final int LONGEST_ID = 13;
     private static final int LONGEST_LABEL = 60;
 
-    private final Evidence evidence;
+    private final CollectedEvidence evidence;
     private final long startMs;
     private final TimeScale scale;
     private final Svg svg = new Svg();
 
-    private EvidenceChart(Evidence evidence) {
+    private EvidenceChart(CollectedEvidence evidence) {
         this.evidence = evidence;
-        this.startMs = evidence.startMs();
+        this.startMs = evidence.timeline().startMs();
         List<Long> moments = new ArrayList<>();
-        evidence.events().forEach(event -> moments.add(event.timestampMs()));
+        evidence.timeline().events().forEach(event -> moments.add(event.timestampMs()));
         evidence.histories().forEach(history -> history.moments().stream()
                 .map(Moment::timestampMs)
                 .filter(timestampMs -> timestampMs >= startMs)
@@ -52,7 +53,7 @@ final class EvidenceChart {
     }
 
     /** Returns the chart with a lane for each of the first partitions. */
-    static String of(Evidence evidence, List<PartitionState> partitions) {
+    static String of(CollectedEvidence evidence, List<PartitionState> partitions) {
         return new EvidenceChart(evidence)
                         .draw(partitions.stream().limit(MOST_LANES).toList())
                 + (partitions.size() > MOST_LANES
@@ -83,7 +84,7 @@ final class EvidenceChart {
     /** A fault or a rebalance, with the row in which its label has enough space. */
     private record Mark(TimelineEvent event, boolean isEarlier, double x, int row) {
         String label() {
-            return Html.shortened((isEarlier ? "Earlier: " : "") + Evidence.statementOf(event), LONGEST_LABEL);
+            return Html.shortened((isEarlier ? "Earlier: " : "") + TestTimeline.statementOf(event), LONGEST_LABEL);
         }
 
         double labelX() {
@@ -111,11 +112,10 @@ final class EvidenceChart {
         double[] takenFrom = new double[ROWS];
         Arrays.fill(takenFrom, Double.MAX_VALUE);
         List<Mark> marks = new ArrayList<>();
-        long testStartMs = evidence.testStartMs();
-        for (int i = evidence.events().size() - 1; i >= 0; i--) {
-            TimelineEvent event = evidence.events().get(i);
+        for (int i = evidence.timeline().events().size() - 1; i >= 0; i--) {
+            TimelineEvent event = evidence.timeline().events().get(i);
             if (event.kind() == Kind.FAULT || event.kind() == Kind.GROUP) {
-                Mark mark = new Mark(event, event.timestampMs() < testStartMs, x(event.timestampMs()), -1);
+                Mark mark = new Mark(event, evidence.timeline().isEarlier(event), x(event.timestampMs()), -1);
                 int row = IntStream.range(0, ROWS)
                         .filter(free -> mark.labelX() + mark.length() <= takenFrom[free])
                         .findFirst()
@@ -138,7 +138,7 @@ final class EvidenceChart {
                 .mapToInt(other -> labelsBottom - 13 * other.row() + 2)
                 .reduce(y - 9, Math::max);
         String style = "stroke=\"" + mark.colour() + "\" stroke-dasharray=\"4 3\" opacity=\"0.7\"";
-        svg.line(mark.x(), top, mark.x(), bottom, style, evidence.line(mark.event()));
+        svg.line(mark.x(), top, mark.x(), bottom, style, evidence.timeline().line(mark.event()));
         if (mark.row() >= 0) {
             svg.text(mark.labelX(), y, mark.colour(), mark.label());
         }
@@ -149,7 +149,7 @@ final class EvidenceChart {
      * position below them.
      */
     private int transactions(int top) {
-        Map<String, List<Span>> spans = Span.in(evidence.events()).stream()
+        Map<String, List<Span>> spans = Span.in(evidence.timeline().events()).stream()
                 .collect(Collectors.groupingBy(Span::transactionalId, LinkedHashMap::new, Collectors.toList()));
         List<List<Span>> rows = spans.values().stream()
                 .sorted(Comparator.comparing(all -> all.stream().noneMatch(Span::isOpen)))
@@ -168,7 +168,7 @@ final class EvidenceChart {
                         Math.max(2, to - from),
                         TICKS - 6,
                         span.isOpen() ? Svg.ORANGE : Svg.HELD,
-                        evidence.line(span.last()));
+                        evidence.timeline().line(span.last()));
             }
             if (row.get(row.size() - 1).isOpen()) {
                 svg.text(
@@ -184,7 +184,7 @@ final class EvidenceChart {
 
     /** Draws a row with a tick for each event of a kind, and returns the y position below it. */
     private int ticks(String name, Kind kind, int top) {
-        List<TimelineEvent> events = evidence.events().stream()
+        List<TimelineEvent> events = evidence.timeline().events().stream()
                 .filter(event -> event.kind() == kind && (kind != Kind.LOG || EvidenceViews.isLoud(event)))
                 .toList();
         if (events.isEmpty()) {
@@ -202,7 +202,7 @@ final class EvidenceChart {
                     2,
                     TICKS - 6,
                     isBad ? Svg.RED : Svg.PALE,
-                    evidence.line(event));
+                    evidence.timeline().line(event));
         }
         return top + TICKS;
     }

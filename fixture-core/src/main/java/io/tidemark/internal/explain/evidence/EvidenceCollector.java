@@ -3,35 +3,24 @@ package io.tidemark.internal.explain.evidence;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.HabitControl;
-import io.tidemark.evidence.Evidence;
-import io.tidemark.internal.content.logged.LoggedError;
-import io.tidemark.internal.content.secrets.KnownSecrets;
-import io.tidemark.internal.explain.causes.Cause;
+import io.tidemark.internal.explain.causes.CauseSearch;
+import io.tidemark.internal.explain.causes.CollectedEvidence;
 import io.tidemark.internal.explain.causes.CommitEvent;
-import io.tidemark.internal.explain.causes.ControllerCause;
-import io.tidemark.internal.explain.causes.Diagnosis;
-import io.tidemark.internal.explain.causes.Facts;
 import io.tidemark.internal.explain.causes.FailedAssertions;
 import io.tidemark.internal.explain.causes.FailedAssertions.Failed;
-import io.tidemark.internal.explain.causes.Failure;
 import io.tidemark.internal.explain.causes.FailureTrace;
-import io.tidemark.internal.explain.causes.Findings;
-import io.tidemark.internal.explain.causes.LastKill;
+import io.tidemark.internal.explain.causes.Gaps;
 import io.tidemark.internal.explain.causes.LeaderLog;
-import io.tidemark.internal.explain.causes.Links;
 import io.tidemark.internal.explain.causes.Moment;
-import io.tidemark.internal.explain.causes.PartitionFindings;
-import io.tidemark.internal.explain.causes.ServiceErrors;
 import io.tidemark.internal.explain.causes.Symptom;
+import io.tidemark.internal.explain.causes.TestTimeline;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.observe.inspection.SubscribedGroup;
-import io.tidemark.internal.observe.timeline.FaultLog;
 import io.tidemark.state.ClusterState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
-import io.tidemark.state.TimelineEvent.Kind;
 import io.tidemark.state.TransactionOutcome;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -50,7 +39,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,11 +48,8 @@ import org.jspecify.annotations.Nullable;
  * does not hide the others. Not thread-safe.
  */
 public final class EvidenceCollector {
-    /** The subject of the warnings about what is missing. */
-    static final String SUBJECT = "evidence";
-
     /** The time of a test whose start is unknown. */
-    public static final Duration WHOLE_LIFE = Duration.ofDays(10_000);
+    private static final Duration WHOLE_LIFE = Duration.ofDays(10_000);
 
     private static final int MOST_RECORDS = 2_000;
     private static final long MOST_BYTES = 8L << 20;
@@ -73,7 +58,7 @@ public final class EvidenceCollector {
     private final Cluster cluster;
     private final SortedMap<String, List<ReplicaRecord>> records = new TreeMap<>();
     private final SortedMap<String, SortedMap<String, Long>> lags = new TreeMap<>();
-    private final List<String> gaps = new ArrayList<>();
+    private final Gaps gaps;
     private final List<LeaderLog> logs = new ArrayList<>();
     private long olderRecords;
 
@@ -86,7 +71,6 @@ public final class EvidenceCollector {
     private String description = "";
     private Optional<Moment> last = Optional.empty();
     private Optional<ClusterState> nodes = Optional.empty();
-    private @Nullable Links links;
 
     /** What was read before the cluster was closed; null if the cluster itself is read. */
     private final @Nullable EvidenceCollector kept;
@@ -96,15 +80,27 @@ public final class EvidenceCollector {
         volatile @Nullable EvidenceCollector collector;
     }
 
-    public EvidenceCollector(Cluster cluster) {
+    private EvidenceCollector(Cluster cluster, Gaps gaps) {
         this.cluster = cluster;
+        this.gaps = gaps;
         this.kept = cluster.isClosed() ? HabitControl.attached(cluster, Kept.class, Kept::new).collector : null;
     }
 
+    /**
+     * Collects the evidence of a cluster now, and hides its secrets.
+     *
+     * @param testTime how long the test has run; null if that is unknown, in which case only a failure gets causes
+     */
+    public static CollectedEvidence collect(
+            Cluster cluster, String title, @Nullable Throwable failure, @Nullable Duration testTime) {
+        return new EvidenceCollector(cluster, new Gaps())
+                .collect(title, failure, testTime == null && failure != null ? WHOLE_LIFE : testTime);
+    }
+
     /** Reads a cluster that is about to be closed, so that its evidence can still be collected afterwards. */
-    static void keep(Cluster cluster) {
+    public static void keep(Cluster cluster) {
         if (!cluster.isClosed()) {
-            EvidenceCollector collector = new EvidenceCollector(cluster);
+            EvidenceCollector collector = new EvidenceCollector(cluster, new Gaps());
             collector.readCluster(true, WHOLE_LIFE);
             HabitControl.attached(cluster, Kept.class, Kept::new).collector = collector;
         }
@@ -114,25 +110,25 @@ public final class EvidenceCollector {
         Predicate<PartitionState> isOfTest = ClusterAccount.isOfTest(cluster, System.nanoTime() - testTime.toNanos());
         // Before the logs, so that they have all that it calls acknowledged.
         Optional<Account> account = forCauses
-                ? read("the account of clients", () -> Optional.of(ClusterAccount.of(cluster)), Optional.empty())
+                ? gaps.read("the account of clients", () -> Optional.of(ClusterAccount.of(cluster)), Optional.empty())
                 : Optional.empty();
-        partitions = read(
+        partitions = gaps.read(
                 "the partitions",
                 () -> cluster.partitionsNow().stream().filter(isOfTest).toList(),
                 List.of());
-        timeline = read("the timeline", cluster::timeline, List.of());
-        sentences = read("the faults", () -> ClusterAccount.inSentences(cluster, timeline), timeline);
-        description = read(
+        timeline = gaps.read("the timeline", cluster::timeline, List.of());
+        sentences = gaps.read("the faults", () -> ClusterAccount.inSentences(cluster, timeline), timeline);
+        description = gaps.read(
                 "the state of the nodes",
                 () -> ClusterAccount.describe(cluster, isOfTest),
                 "Cluster " + cluster.clusterId() + " (seed " + cluster.seed() + ")");
         readRecords(partitions, CommitEvent.latest(timeline));
         if (account.isPresent()) {
-            last = read(
+            last = gaps.read(
                     "the causes",
                     () -> Optional.of(Moment.of(cluster, account.get(), partitions, groups())),
                     Optional.empty());
-            nodes = read(
+            nodes = gaps.read(
                     "the state of the controllers",
                     () -> ClusterAccount.isKept(cluster)
                             ? Optional.of(ClusterAccount.stateNow(cluster))
@@ -155,7 +151,7 @@ public final class EvidenceCollector {
     }
 
     /** @param testTime null to look for no causes */
-    public Evidence collect(String title, @Nullable Throwable failure, @Nullable Duration testTime) {
+    private CollectedEvidence collect(String title, @Nullable Throwable failure, @Nullable Duration testTime) {
         Optional<When> testStart = Optional.ofNullable(testTime)
                 .map(time -> ClusterAccount.at(cluster, System.nanoTime() - time.toNanos()));
         if (kept == null) {
@@ -163,174 +159,86 @@ public final class EvidenceCollector {
         } else {
             copy(kept);
         }
-        List<TimelineEvent> events = new ArrayList<>(sentences);
-        testStart.ifPresent(start -> markStart(events, start));
+        List<TimelineEvent> events = new ArrayList<>(testStart
+                .map(start -> TestTimeline.withTestStart(sentences, start.timeMs()))
+                .orElse(sentences));
         long endMs = events.isEmpty() ? 0 : events.get(events.size() - 1).timestampMs();
-        String trace = failure == null ? "" : FailureTrace.of(failure).text();
-        read(
+        FailureTrace trace = FailureTrace.of(failure);
+        gaps.read(
                 "the secrets in records",
                 () -> {
-                    EvidenceSecrets.note(events, records, trace);
+                    EvidenceSecrets.note(events, records, trace.text());
                     return true;
                 },
                 false);
         Optional<Failed> assertion = failure == null
                 ? Optional.empty()
-                : read("the failed assertion", () -> FailedAssertions.behind(cluster, failure), Optional.empty());
+                : gaps.read("the failed assertion", () -> FailedAssertions.behind(cluster, failure), Optional.empty());
         if (testStart.isPresent() && last.isPresent()) {
             When start = testStart.get();
             Moment moment = assertion
                     .map(Failed::moment)
                     .filter(then -> start.isBefore(then.account().now()))
                     .orElse(last.get());
-            events.addAll(read(
+            events.addAll(gaps.read(
                     "the causes",
-                    () -> assertion.isEmpty()
-                            ? causes(moment, events, start, Symptom.of(trace), endMs)
-                            : findingsAt(
-                                    moment,
-                                    events,
-                                    start,
-                                    Symptom.of(assertion.get().mismatch()),
-                                    trace),
+                    () -> {
+                        Symptom symptom = assertion
+                                .map(failed -> Symptom.of(failed.mismatch()))
+                                .orElseGet(() -> Symptom.of(trace.text()));
+                        CauseSearch search = new CauseSearch(cluster, moment, start, symptom, gaps);
+                        return assertion.isEmpty()
+                                ? search.causes(events, timeline, logs, nodes, endMs)
+                                : findingsAt(moment, events, search, trace);
+                    },
                     List.of()));
         }
-        gaps.stream().distinct().forEach(gap -> events.add(gapAt(endMs, gap)));
+        events.addAll(gaps.asEvents(endMs));
         if (assertion.isPresent()) {
             events.sort(Comparator.comparingLong(TimelineEvent::timestampMs));
         }
         return evidenceOf(title, description, events, partitions, trace);
     }
 
-    /** Inserts the beginning of the test, unless the cluster has no earlier event. */
-    private static void markStart(List<TimelineEvent> events, When start) {
-        int earlier = (int) events.stream()
-                .takeWhile(event -> event.timestampMs() < start.timeMs())
-                .count();
-        if (earlier > 0) {
-            events.add(earlier, new TimelineEvent(start.timeMs(), Kind.CONNECTION, FaultLog.TEST, FaultLog.BEGINS));
-        }
-    }
-
-    private static TimelineEvent gapAt(long timeMs, String gap) {
-        return new TimelineEvent(timeMs, Kind.WARNING, SUBJECT, "lacks " + gap);
-    }
-
-    private Evidence evidenceOf(
+    private CollectedEvidence evidenceOf(
             String title,
             String description,
             List<TimelineEvent> events,
             List<PartitionState> partitions,
-            String trace) {
-        return new Evidence(
-                title,
-                description,
-                events,
-                partitions,
-                records,
-                lags,
-                cluster.replicaHistories(),
-                cluster.connectedClients(),
-                trace);
+            FailureTrace trace) {
+        return EvidenceSecrets.hide(
+                new CollectedEvidence(
+                        title,
+                        description,
+                        new TestTimeline(events),
+                        partitions,
+                        records,
+                        lags,
+                        cluster.replicaHistories(),
+                        cluster.connectedClients(),
+                        trace),
+                cluster);
     }
 
     /** Returns the findings for the cluster as it was when an assertion failed. The evidence itself also has what came later. */
     private List<TimelineEvent> findingsAt(
-            Moment moment, List<TimelineEvent> all, When testStart, Symptom symptom, String trace) {
+            Moment moment, List<TimelineEvent> all, CauseSearch search, FailureTrace trace) {
         long timeMs = moment.account().now().timeMs();
         List<TimelineEvent> events = all.stream()
-                .filter(event -> event.timestampMs() <= timeMs || Findings.isGap(event))
+                .filter(event -> event.timestampMs() <= timeMs || Gaps.isGap(event))
                 .collect(Collectors.toCollection(ArrayList::new));
-        EvidenceCollector then = new EvidenceCollector(cluster);
+        EvidenceCollector then = new EvidenceCollector(cluster, gaps);
         then.isOfPast = true;
-        then.timeline = timeline;
-        then.nodes = nodes;
         then.readRecords(moment.partitions(), CommitEvent.latest(events));
-        events.addAll(then.causes(moment, events, testStart, symptom, timeMs));
-        gaps.addAll(then.gaps);
-        gaps.forEach(gap -> events.add(gapAt(timeMs, gap)));
-        return Findings.asEvents(
-                EvidenceSecrets.hide(then.evidenceOf("", "", events, moment.partitions(), trace), cluster),
-                symptom,
-                then.links,
-                timeMs);
+        events.addAll(search.causes(events, timeline, then.logs, nodes, timeMs));
+        events.addAll(gaps.asEvents(timeMs));
+        return search.findings(then.evidenceOf("", "", events, moment.partitions(), trace));
     }
 
     private List<SubscribedGroup> groups() {
         return ClusterAccount.isKept(cluster)
-                ? read("the members of groups", () -> ClusterAccount.groups(cluster), List.of())
+                ? gaps.read("the members of groups", () -> ClusterAccount.groups(cluster), List.of())
                 : List.of();
-    }
-
-    private List<TimelineEvent> causes(
-            Moment moment, List<TimelineEvent> events, When testStart, Symptom symptom, long timeMs) {
-        List<Cause> causes = new ArrayList<>(lostController(moment.account(), symptom));
-        causes.addAll(read("the causes", () -> diagnose(moment, events, testStart, symptom), List.of()));
-        return Stream.concat(
-                        causes.stream()
-                                .map(cause -> new TimelineEvent(
-                                        timeMs, Kind.WARNING, cause.weight().subject(), cause.text())),
-                        untouched(moment).map(partition -> Findings.unused(partition, timeMs)))
-                .toList();
-    }
-
-    /** Returns the impaired partitions that this test has not used. Only the requests of clients show that, and evidence lacks them. */
-    private Stream<PartitionState> untouched(Moment moment) {
-        Links known = links;
-        return known == null || !ClusterAccount.isKept(cluster)
-                ? Stream.empty()
-                : moment.partitions().stream()
-                        .filter(PartitionFindings::isImpaired)
-                        .filter(known::isUntouched);
-    }
-
-    private List<Cause> lostController(Account account, Symptom symptom) {
-        return symptom.kind() == Symptom.Kind.UNRELATED || symptom.kind() == Symptom.Kind.VALUE || nodes.isEmpty()
-                ? List.of()
-                : ControllerCause.of(nodes.get(), account.now());
-    }
-
-    private List<Cause> diagnose(Moment moment, List<TimelineEvent> events, When testStart, Symptom symptom) {
-        Account account = moment.account();
-        boolean isKept = ClusterAccount.isKept(cluster);
-        if (!isKept) {
-            gaps.add("the requests of clients, which do not pass the fixture on this backend");
-        } else if (!account.hasAllWrites() || !account.hasAllReads()) {
-            gaps.add("the older " + (account.hasAllWrites() ? "fetches" : "writes")
-                    + " of clients, so it may miss a cause");
-        }
-
-        // The diagnosis knows the faults by their short texts.
-        Facts facts = new Facts(account, moment.partitions(), logs, () -> Stream.concat(
-                        events.stream().filter(event -> event.kind() != Kind.FAULT),
-                        timeline.stream()
-                                .filter(event -> event.kind() == Kind.FAULT
-                                        && event.timestampMs() <= account.now().timeMs()))
-                .toList());
-        Failure failure = new Failure(
-                symptom,
-                testStart,
-                LastKill.since(cluster, testStart.nanos()),
-                moment,
-                facts,
-                () -> ClusterAccount.of(cluster));
-        links = failure.links();
-        List<LoggedError> errors = ClusterAccount.errors(cluster).since(testStart.nanos());
-        errors.forEach(error -> KnownSecrets.noteText(error.quote() + "\n" + error.context()));
-        List<ServiceErrors.Report> ofServices =
-                read("the errors of services", ServiceErrors.of(cluster)::now, List.of());
-        return isKept
-                ? Diagnosis.of(facts, failure, moment.groups(), errors, ofServices)
-                : Diagnosis.ofErrors(facts, failure, errors, ofServices);
-    }
-
-    private <T> T read(String part, Supplier<T> reader, T otherwise) {
-        try {
-            return reader.get();
-        } catch (RuntimeException | VirtualMachineError | LinkageError | AssertionError e) {
-            gaps.add(part + ": " + e);
-            return otherwise;
-        }
     }
 
     private void readRecords(List<PartitionState> partitions, Map<String, Map<String, Long>> committed) {
@@ -346,7 +254,10 @@ public final class EvidenceCollector {
         for (PartitionState partition : readable) {
             records.put(
                     partition.name(),
-                    read("the records of " + partition.name(), () -> scan(partition, committed, mostBytes), List.of()));
+                    gaps.read(
+                            "the records of " + partition.name(),
+                            () -> scan(partition, committed, mostBytes),
+                            List.of()));
         }
         if (olderRecords > 0 && !isOfPast) {
             gaps.add(olderRecords + " older records: it keeps " + MOST_RECORDS + " of a partition, and "

@@ -2,11 +2,12 @@ package io.tidemark.internal.explain.evidence;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
-import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.evidence.Evidence;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.content.secrets.StoredSecrets;
+import io.tidemark.internal.explain.causes.CollectedEvidence;
+import io.tidemark.internal.explain.causes.FailureTrace;
+import io.tidemark.internal.explain.causes.TestTimeline;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
@@ -14,38 +15,35 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Hides secrets in the parts of an {@link Evidence}.
- *
- * <pre>{@code
- * EvidenceSecrets.hide(evidence.withFailure(failure), cluster).writeTo(folder);
- * }</pre>
- *
- * @hidden
- */
-@ApiStatus.Internal
-@org.jetbrains.annotations.ApiStatus.Internal
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
+/** Hides secrets in the parts of the evidence. */
 public final class EvidenceSecrets {
     private EvidenceSecrets() {}
 
-    /** Also hides the known secrets where a text repeats them without their names. */
-    public static Evidence hide(Evidence evidence, Cluster cluster) {
-        return hide(evidence, ClusterSecrets.of(cluster));
+    /** Hides secrets by their form, and then those of a cluster where a text repeats them without their names. */
+    public static CollectedEvidence hide(CollectedEvidence evidence, Cluster cluster) {
+        return hide(hide(evidence, Secrets.UNKNOWN), ClusterSecrets.of(cluster));
     }
 
-    public static Evidence hide(Evidence evidence, Secrets secrets) {
-        return new Evidence(
+    public static CollectedEvidence hide(CollectedEvidence evidence, Secrets secrets) {
+        return new CollectedEvidence(
                 secrets.hide(evidence.title()),
                 secrets.hide(evidence.description()),
-                inEvents(evidence.events(), secrets),
+                new TestTimeline(inEvents(evidence.timeline().events(), secrets)),
                 evidence.partitions(),
                 inRecords(evidence.records(), secrets),
                 evidence.lags(),
                 evidence.histories(),
                 evidence.clients(),
-                secrets.hide(evidence.failure()));
+                new FailureTrace(secrets.hide(evidence.failure().text())));
+    }
+
+    /** Returns the evidence with another failure, whose secrets it notes. */
+    public static CollectedEvidence withFailure(CollectedEvidence evidence, @Nullable Throwable thrown) {
+        FailureTrace trace = FailureTrace.of(thrown);
+        KnownSecrets.noteText(trace.text());
+        return evidence.withFailure(trace);
     }
 
     /** Notes the secrets in what was collected. That must come first, because an evidence hides them by their form. */

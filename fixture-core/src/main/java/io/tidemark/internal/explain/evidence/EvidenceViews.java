@@ -1,8 +1,7 @@
 package io.tidemark.internal.explain.evidence;
 
-import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.ReplicaSnapshot;
-import io.tidemark.evidence.Evidence;
+import io.tidemark.internal.explain.causes.CollectedEvidence;
 import io.tidemark.internal.explain.causes.PartitionFindings;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.internal.support.html.HtmlTable;
@@ -16,16 +15,7 @@ import java.util.Locale;
 /**
  * The charts and tables of the evidence page as pieces of HTML. The live page shows the same pieces. Their markup may
  * change in any release. Thread-safe.
- *
- * <pre>{@code
- * String chart = new EvidenceViews(evidence).chart(evidence.partitions());
- * }</pre>
- *
- * @hidden
  */
-@ApiStatus.Internal
-@org.jetbrains.annotations.ApiStatus.Internal
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class EvidenceViews {
     private static final int LAST_EVENTS = 12;
     private static final String LEGEND = """
@@ -38,9 +28,9 @@ public final class EvidenceViews {
             <span><i class="key" style="background:var(--purple);rotate:45deg"></i>a group's commit</span></p>
             """;
 
-    private final Evidence evidence;
+    private final CollectedEvidence evidence;
 
-    public EvidenceViews(Evidence evidence) {
+    public EvidenceViews(CollectedEvidence evidence) {
         this.evidence = evidence;
     }
 
@@ -111,7 +101,7 @@ public final class EvidenceViews {
 
     /** Returns a table of the last important events, without the elections and ISR changes of other partitions. */
     public String lastEvents(List<PartitionState> partitions) {
-        return lastOf(evidence.telling(), partitions);
+        return lastOf(EvidenceText.telling(evidence.timeline()), partitions);
     }
 
     String lastOf(List<TimelineEvent> telling, List<PartitionState> partitions) {
@@ -129,9 +119,10 @@ public final class EvidenceViews {
         for (TimelineEvent event : events.subList(Math.max(0, events.size() - newestCount), events.size())) {
             String kind = event.kind().name().toLowerCase(Locale.ROOT);
             table.row(isLoud(event) ? "loud" : kind)
-                    .values("+" + (event.timestampMs() - evidence.startMs()) + " ms", kind)
-                    .text(Evidence.shortened(event.subject()))
-                    .text(Evidence.shortened(event.text()) + evidence.remarkOn(event));
+                    .values(evidence.timeline().timeOf(event.timestampMs()), kind)
+                    .text(CollectedEvidence.shortened(event.subject()))
+                    .text(CollectedEvidence.shortened(event.text())
+                            + evidence.timeline().remarkOn(event));
         }
         return table.toHtml();
     }

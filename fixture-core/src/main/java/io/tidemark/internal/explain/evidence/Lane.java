@@ -1,7 +1,8 @@
 package io.tidemark.internal.explain.evidence;
 
-import io.tidemark.evidence.Evidence;
+import io.tidemark.internal.explain.causes.CollectedEvidence;
 import io.tidemark.internal.explain.causes.CommitEvent;
+import io.tidemark.internal.explain.causes.TestTimeline;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
@@ -35,7 +36,7 @@ final class Lane {
     private static final int LEAST = 4;
     private static final Pattern ISR = Pattern.compile("ISR \\[([^]]*)]");
 
-    private final Evidence evidence;
+    private final TestTimeline timeline;
     private final PartitionState partition;
     private final List<ReplicaHistory> histories;
     private final Svg svg;
@@ -43,8 +44,14 @@ final class Lane {
     private final double left;
     private final double right;
 
-    Lane(Evidence evidence, PartitionState partition, Svg svg, LongToDoubleFunction x, double left, double right) {
-        this.evidence = evidence;
+    Lane(
+            CollectedEvidence evidence,
+            PartitionState partition,
+            Svg svg,
+            LongToDoubleFunction x,
+            double left,
+            double right) {
+        this.timeline = evidence.timeline();
         this.partition = partition;
         this.histories = evidence.histories().stream()
                 .filter(history -> history.name().equals(partition.name()))
@@ -65,7 +72,7 @@ final class Lane {
     }
 
     private void leaders(double top) {
-        List<TimelineEvent> all = eventsOf(Kind.LEADER, Kind.LEADER);
+        List<TimelineEvent> all = timeline.about(partition.name(), Kind.LEADER);
         for (int i = 0; i < all.size(); i++) {
             TimelineEvent leader = all.get(i);
             double from = x(leader);
@@ -77,7 +84,7 @@ final class Lane {
                     width,
                     BAR,
                     isLed ? Html.colourOf(leader.leader().getAsInt()) : Svg.RED,
-                    evidence.line(leader));
+                    timeline.line(leader));
             String name = isLed ? "broker " + leader.leader().getAsInt() + " leads" : "no leader";
             if (width > 7 * name.length()) {
                 svg.text(from + 4, top + 11, Svg.PAPER, name);
@@ -87,7 +94,7 @@ final class Lane {
 
     /** Draws the strips of the replicas and returns the y position below them. */
     private double isr(double top) {
-        List<TimelineEvent> all = eventsOf(Kind.ISR, Kind.LEADER);
+        List<TimelineEvent> all = timeline.about(partition.name(), Kind.ISR, Kind.LEADER);
         double y = top;
         for (ReplicaState replica : partition.replicas()) {
             if (y >= top + MOST_STRIPS * STRIP) {
@@ -103,7 +110,7 @@ final class Lane {
                         STRIP - 2,
                         isIn ? Html.colourOf(replica.brokerId()) : Svg.RED,
                         "broker " + replica.brokerId() + (isIn ? " in sync" : " out of sync") + ": "
-                                + evidence.line(all.get(i)));
+                                + timeline.line(all.get(i)));
             }
             y += STRIP;
         }
@@ -174,13 +181,13 @@ final class Lane {
     private void commits(DoubleUnaryOperator y) {
         double toldX = Double.NEGATIVE_INFINITY;
         double toldY = Double.NEGATIVE_INFINITY;
-        for (CommitEvent commit : CommitEvent.in(evidence.events())) {
+        for (CommitEvent commit : CommitEvent.in(timeline.events())) {
             if (!commit.partition().equals(partition.name())) {
                 continue;
             }
             double at = x(commit.event());
             double height = y.applyAsDouble(commit.offset());
-            diamond(at, height, evidence.line(commit.event()));
+            diamond(at, height, timeline.line(commit.event()));
             String label = commit.group() + " " + commit.offset();
             boolean isOther = Math.abs(height - toldY) > 1;
             if (isOther && (at > toldX + 6.4 * label.length() || Math.abs(height - toldY) > 11)) {
@@ -207,7 +214,7 @@ final class Lane {
             return right;
         }
         double until = right;
-        for (TimelineEvent event : evidence.events()) {
+        for (TimelineEvent event : timeline.events()) {
             if (event.kind() == Kind.FAULT && event.subject().equals("broker " + history.brokerId())) {
                 until = x(event);
             }
@@ -260,8 +267,8 @@ final class Lane {
                         Math.max(0.5, to - from),
                         Math.max(LEAST, y.applyAsDouble(low) - y.applyAsDouble(high)),
                         colour,
-                        "+" + (moment.timestampMs() - evidence.startMs()) + " ms  " + partition.name() + ", offsets "
-                                + low + " to " + (high - 1) + ": " + title);
+                        timeline.timeOf(moment.timestampMs()) + "  " + partition.name() + ", offsets " + low + " to "
+                                + (high - 1) + ": " + title);
             }
         }
     }
@@ -305,13 +312,6 @@ final class Lane {
                 svg.text(at, y + 15, Svg.ORANGE, "last stable offset " + stable);
             }
         }
-    }
-
-    private List<TimelineEvent> eventsOf(Kind kind, Kind other) {
-        return evidence.events().stream()
-                .filter(event -> (event.kind() == kind || event.kind() == other)
-                        && event.subject().equals(partition.name()))
-                .toList();
     }
 
     private double x(TimelineEvent event) {

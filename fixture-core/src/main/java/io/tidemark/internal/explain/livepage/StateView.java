@@ -2,7 +2,11 @@ package io.tidemark.internal.explain.livepage;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.evidence.Evidence;
+import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.explain.causes.CollectedEvidence;
+import io.tidemark.internal.explain.causes.FailureTrace;
+import io.tidemark.internal.explain.causes.TestTimeline;
+import io.tidemark.internal.explain.evidence.EvidenceSecrets;
 import io.tidemark.internal.explain.evidence.EvidenceViews;
 import io.tidemark.internal.explain.livepage.story.Story;
 import io.tidemark.internal.support.html.Html;
@@ -68,16 +72,18 @@ final class StateView {
     /** Returns the views of evidence without records, because those would need a read of every log. */
     private EvidenceViews views() {
         if (views == null) {
-            views = new EvidenceViews(new Evidence(
-                    "",
-                    "",
-                    ClusterAccount.inSentences(cluster, cluster.timeline()),
-                    partitions,
-                    new TreeMap<>(),
-                    new TreeMap<>(),
-                    cluster.replicaHistories(),
-                    new TreeSet<>(),
-                    ""));
+            views = new EvidenceViews(EvidenceSecrets.hide(
+                    new CollectedEvidence(
+                            "",
+                            "",
+                            new TestTimeline(ClusterAccount.inSentences(cluster, cluster.timeline())),
+                            partitions,
+                            new TreeMap<>(),
+                            new TreeMap<>(),
+                            cluster.replicaHistories(),
+                            new TreeSet<>(),
+                            FailureTrace.of(null)),
+                    Secrets.UNKNOWN));
         }
         return views;
     }

@@ -8,7 +8,6 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.evidence.Evidence;
-import io.tidemark.internal.explain.evidence.EvidenceSecrets;
 import io.tidemark.security.Security;
 import io.tidemark.state.TimelineEvent;
 import java.io.IOException;
@@ -54,9 +53,8 @@ class UploadedFilesIT {
             writeAsConnect(cluster);
             cluster.warn("plugin", "has tried canary-of-user, canary-of-store and canary-of-vault");
 
-            Evidence evidence =
-                    Evidence.of(cluster, "url=db://a:canary@b", new AssertionError("canary-in-url is wrong"));
-            EvidenceSecrets.hide(evidence, cluster).writeTo(folder);
+            Evidence.of(cluster, "url=db://a:canary@b", new AssertionError("canary-in-url is wrong"))
+                    .writeTo(folder);
             recording = ClusterRecording.save(cluster, folder.resolve("cluster.zip"));
         }
 

@@ -4,13 +4,16 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.RunningTests;
 import io.tidemark.broker.text.UserText;
-import io.tidemark.evidence.Evidence;
 import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.explain.causes.CollectedEvidence;
 import io.tidemark.internal.explain.causes.FailedAssertions;
+import io.tidemark.internal.explain.causes.Findings;
 import io.tidemark.internal.explain.causes.LastKill;
 import io.tidemark.internal.explain.causes.LastVerdict;
-import io.tidemark.internal.explain.evidence.EvidenceBrief;
+import io.tidemark.internal.explain.evidence.EvidenceCollector;
+import io.tidemark.internal.explain.evidence.EvidencePage;
 import io.tidemark.internal.explain.evidence.EvidenceSecrets;
+import io.tidemark.internal.explain.evidence.EvidenceText;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.internal.support.names.ProcessConsole;
 import io.tidemark.junit5.internal.nested.NestedInvocation;
@@ -46,7 +49,7 @@ public final class FailureEvidence implements Consumer<Cluster> {
     private final Function<String, Optional<String>> settings;
     private final Consumer<Path> attachments;
     private final List<BooleanSupplier> lateFailures = new CopyOnWriteArrayList<>();
-    private final Map<Cluster, Evidence> beforeEnd = new ConcurrentHashMap<>();
+    private final Map<Cluster, CollectedEvidence> beforeEnd = new ConcurrentHashMap<>();
     private final List<Cluster> closed = new CopyOnWriteArrayList<>();
     private volatile @Nullable Thread watched;
     private volatile @Nullable Consumer<Cluster> outerWatch;
@@ -126,7 +129,7 @@ public final class FailureEvidence implements Consumer<Cluster> {
         }
         // The interrupt of a timeout would end every wait for a node.
         boolean wasInterrupted = Thread.interrupted();
-        EvidenceBrief.beforeClose(closing);
+        EvidenceCollector.keep(closing);
         closed.add(0, closing);
         if (closed.size() > MOST_CLOSED) {
             closed.remove(MOST_CLOSED);
@@ -233,21 +236,21 @@ public final class FailureEvidence implements Consumer<Cluster> {
         return isWanted && !isRepetition && known.isPresent() ? FailureCopy.withMessage(failure, known.get()) : failure;
     }
 
-    private Evidence collect(Cluster cluster, @Nullable Throwable failure) {
+    private CollectedEvidence collect(Cluster cluster, @Nullable Throwable failure) {
         String title = name.get().title();
         Long start = LastVerdict.since(cluster, startNanos)
                 .map(LastVerdict.End::nanoTime)
                 .orElse(startNanos);
-        return start == null
-                ? Evidence.of(cluster, title, failure)
-                : Evidence.of(cluster, title, failure, Duration.ofNanos(System.nanoTime() - start));
+        return EvidenceCollector.collect(
+                cluster, title, failure, start == null ? null : Duration.ofNanos(System.nanoTime() - start));
     }
 
     /** Returns an empty text for an unused cluster beside one that the test has closed. */
     private String tell(Cluster cluster, int number, Throwable failure) {
-        Evidence early = beforeEnd.get(cluster);
-        Evidence evidence =
-                early == null ? collect(cluster, failure) : EvidenceSecrets.hide(early.withFailure(failure), cluster);
+        CollectedEvidence early = beforeEnd.get(cluster);
+        CollectedEvidence evidence = early == null
+                ? collect(cluster, failure)
+                : EvidenceSecrets.hide(EvidenceSecrets.withFailure(early, failure), cluster);
         String fileName = number == 0 ? "cluster" : "cluster-" + (number + 1);
         LastVerdict.End verdict = LastVerdict.since(cluster, startNanos).orElse(null);
         if (verdict != null && !verdict.hasPassed()) {
@@ -257,9 +260,10 @@ public final class FailureEvidence implements Consumer<Cluster> {
         }
         // The failure of a kill test begins with the kill, which is its cause.
         if (LastKill.since(cluster, startNanos()).isEmpty()) {
-            cause = cause.or(() -> EvidenceBrief.causeOf(evidence));
+            cause = cause.or(() -> Findings.causeOf(evidence));
         }
-        String findings = evidence.findings();
+        EvidenceText text = new EvidenceText(evidence);
+        String findings = text.findings();
         if (number > 0
                 && !closed.isEmpty()
                 && !closed.contains(cluster)
@@ -269,19 +273,19 @@ public final class FailureEvidence implements Consumer<Cluster> {
         }
         ParallelTests.Run known = run;
         Written files = write(evidence, cluster, fileName);
-        String warning =
-                known == null ? "" : known.warning(cluster, evidence.events()).orElse("");
+        String warning = known == null
+                ? ""
+                : known.warning(cluster, evidence.timeline().events()).orElse("");
         String state;
-        if (EvidenceBrief.hasFaults(evidence) || !warning.isEmpty() || !files.hasPage()) {
-            state = shortened(EvidenceBrief.stateOf(evidence)) + "What happened last:\n"
-                    + evidence.lastEventsWithoutFaults();
+        if (evidence.timeline().hasFaults() || !warning.isEmpty() || !files.hasPage()) {
+            state = shortened(text.state()) + "What happened last:\n" + text.lastEventsWithoutFaults();
         } else if (findings.isEmpty()) {
             return " nothing in it explains the failure. The brokers show no cause (seed " + cluster.seed() + ").\n"
                     + files.text();
         } else {
             state = evidence.description().lines().findFirst().orElse("") + "\n";
         }
-        String heading = EvidenceBrief.hasCause(evidence)
+        String heading = Findings.hasCause(evidence)
                 ? "\nWhat stands out:\n"
                 : "\nThe brokers show no cause. What else has happened:\n";
         return (findings.isEmpty() ? "\n" : heading + findings) + warning + state + files.text();
@@ -299,7 +303,7 @@ public final class FailureEvidence implements Consumer<Cluster> {
     /** @param text lines that say where the files are, or why there are none */
     private record Written(boolean hasPage, String text) {}
 
-    private Written write(Evidence evidence, Cluster cluster, String fileName) {
+    private Written write(CollectedEvidence evidence, Cluster cluster, String fileName) {
         Optional<String> directory = settings.apply(DIRECTORY)
                 .map(UserText::strip)
                 .or(() -> BuildFolder.find()
@@ -316,7 +320,7 @@ public final class FailureEvidence implements Consumer<Cluster> {
         try {
             Path folder = Path.of(directory.get(), name.get().folder());
             String earlier = EarlierEvidence.keep(folder, fileName);
-            Path page = evidence.writeTo(folder, fileName);
+            Path page = EvidencePage.write(evidence, folder, fileName);
             LOG.info("{} failed; the state of its cluster is in {}", evidence.title(), page.toUri());
             attach(page);
             String recording = new EvidenceRecording(

@@ -1,0 +1,124 @@
+package io.tidemark.internal.explain.causes;
+
+import io.tidemark.internal.observe.timeline.FaultLog;
+import io.tidemark.state.TimelineEvent;
+import io.tidemark.state.TimelineEvent.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The events of a cluster, which earlier tests may have used. It tells which events belong to the current test. Immutable. */
+public final class TestTimeline {
+    private static final Set<String> HEALS = Set.of(FaultLog.HEALED, FaultLog.LINKS_HEALED, "healed", "disk: healed");
+
+    private final List<TimelineEvent> events;
+    private final Map<Kind, List<TimelineEvent>> byKind;
+
+    /** {@code Long.MIN_VALUE} if the start is not marked. All events are then the test's. */
+    private final long testStartMs;
+
+    public TestTimeline(List<TimelineEvent> events) {
+        this.events = List.copyOf(events);
+        byKind = events.stream().collect(Collectors.groupingBy(TimelineEvent::kind));
+        testStartMs = of(Kind.CONNECTION)
+                .filter(event ->
+                        event.subject().equals(FaultLog.TEST) && event.text().equals(FaultLog.BEGINS))
+                .mapToLong(TimelineEvent::timestampMs)
+                .reduce(Long.MIN_VALUE, (earlier, later) -> later);
+    }
+
+    /** Returns the events with one more for the start of the test, unless the cluster has no earlier event. */
+    public static List<TimelineEvent> withTestStart(List<TimelineEvent> events, long startMs) {
+        List<TimelineEvent> marked = new ArrayList<>(events);
+        int earlier = (int) events.stream()
+                .takeWhile(event -> event.timestampMs() < startMs)
+                .count();
+        if (earlier > 0) {
+            marked.add(earlier, new TimelineEvent(startMs, Kind.CONNECTION, FaultLog.TEST, FaultLog.BEGINS));
+        }
+        return marked;
+    }
+
+    public List<TimelineEvent> events() {
+        return events;
+    }
+
+    public Stream<TimelineEvent> of(Kind kind) {
+        return byKind.getOrDefault(kind, List.of()).stream();
+    }
+
+    /** Returns the events of some kinds that have this subject, in chronological order. */
+    public List<TimelineEvent> about(String subject, Kind... kinds) {
+        Set<Kind> wanted = Set.of(kinds);
+        return events.stream()
+                .filter(event ->
+                        wanted.contains(event.kind()) && event.subject().equals(subject))
+                .toList();
+    }
+
+    /** Returns the events after the last reset. Those before it belong to other tests. */
+    List<TimelineEvent> sinceReset() {
+        for (int i = events.size() - 1; i >= 0; i--) {
+            TimelineEvent event = events.get(i);
+            if (event.kind() == Kind.FAULT
+                    && event.subject().equals("cluster")
+                    && (event.text().equals("reset") || event.text().equals(FaultLog.RESET))) {
+                return events.subList(i + 1, events.size());
+            }
+        }
+        return events;
+    }
+
+    boolean hasTestStart() {
+        return testStartMs != Long.MIN_VALUE;
+    }
+
+    /** Returns true if an event is older than the test. */
+    public boolean isEarlier(TimelineEvent event) {
+        return event.timestampMs() < testStartMs;
+    }
+
+    /** Returns true if this test has done something to the cluster. Each test of a class may end with a heal. */
+    public boolean hasFaults() {
+        return sinceReset().stream()
+                .filter(event -> !isEarlier(event))
+                .anyMatch(event -> event.kind() == Kind.TRIGGERED
+                        || (event.kind() == Kind.FAULT && !HEALS.contains(event.text())));
+    }
+
+    /** Returns the time of the first event in milliseconds since 1970; 0 if there is none. */
+    public long startMs() {
+        return events.isEmpty() ? 0 : events.get(0).timestampMs();
+    }
+
+    /** Returns a time as the distance from the first event, for example {@code +40 ms}. */
+    public String timeOf(long timestampMs) {
+        return "+" + (timestampMs - startMs()) + " ms";
+    }
+
+    /** Returns an event with its time and its kind. */
+    public String line(TimelineEvent event) {
+        String text = isSentence(event) ? event.kind() + " " + event.text() : event.toString();
+        return timeOf(event.timestampMs()) + "  " + CollectedEvidence.shortened(text) + remarkOn(event);
+    }
+
+    /** Returns a remark for a fault, a trigger or a refusal from before the test, and otherwise an empty text. */
+    public String remarkOn(TimelineEvent event) {
+        boolean isAction = event.kind() == Kind.FAULT || event.kind() == Kind.TRIGGERED || event.kind() == Kind.REFUSAL;
+        return isAction && isEarlier(event) ? " (before this test)" : "";
+    }
+
+    /** Returns what an event says, with its subject. */
+    public static String statementOf(TimelineEvent event) {
+        return isSentence(event) ? event.text() : event.subject() + " " + event.text();
+    }
+
+    /** The faults of collected evidence are sentences. Evidence that is built from {@code Cluster.timeline()} has short texts. */
+    private static boolean isSentence(TimelineEvent event) {
+        return (event.kind() == Kind.FAULT || event.kind() == Kind.TRIGGERED)
+                && event.text().endsWith(".");
+    }
+}
