@@ -8,6 +8,7 @@ import io.tidemark.clients.KafkaReaders;
 import io.tidemark.internal.clients.PartReader;
 import io.tidemark.internal.content.logged.RootCause;
 import io.tidemark.internal.modules.RegistryAccess;
+import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.json.JsonForms;
 import io.tidemark.internal.support.json.ObjectReading;
 import io.tidemark.state.RecordText;
@@ -226,7 +227,7 @@ final class RecordReading<K, V> implements AutoCloseable {
     /** Deserializers tend to wrap the exception that names the field. */
     private static String reasonOf(Exception failure) {
         StringBuilder reason = new StringBuilder();
-        for (Throwable next : RootCause.chainOf(failure)) {
+        for (Throwable next : CauseChain.of(failure)) {
             String message = Objects.requireNonNullElse(next.getMessage(), next.toString());
             if (reason.indexOf(message) >= 0 && next.getCause() == null) {
                 break;

@@ -2,6 +2,7 @@ package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.junit5.internal.nested.ClientVersion;
 import io.tidemark.junit5.internal.nested.ClientsLoader;
@@ -56,7 +57,7 @@ final class TestRunState implements StoredResource {
         if (failure instanceof TestAbortedException) {
             return failure;
         }
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        for (Throwable cause : CauseChain.of(failure)) {
             if (cause instanceof UnsupportedByBackendException refusal
                     && refusal.appliesTo(defaultBackend.resolved().toString())) {
                 return new TestAbortedException(refusal.getMessage(), failure);

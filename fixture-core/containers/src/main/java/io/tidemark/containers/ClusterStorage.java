@@ -4,6 +4,7 @@ import com.github.dockerjava.api.exception.DockerException;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.backends.NodeSpec;
+import io.tidemark.internal.support.failures.CauseChain;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,7 +79,7 @@ final class ClusterStorage implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             remove(volume, guard);
             throw new ClusterException(
-                    "Cannot prepare containers of the image [" + image + "]: " + NodeContainer.rootMessage(e), e);
+                    "Cannot prepare containers of the image [" + image + "]: " + CauseChain.rootOf(e), e);
         }
     }
 

@@ -7,6 +7,7 @@ import com.github.dockerjava.api.exception.NotFoundException;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import io.tidemark.internal.nodes.backends.process.NodeProcess;
 import io.tidemark.internal.nodes.backends.process.ProcessOutput;
+import io.tidemark.internal.support.failures.CauseChain;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.Socket;
@@ -84,7 +85,8 @@ final class NodeContainer implements NodeProcess {
             isRunning = false;
             outputEnd.completeOnTimeout(null, OUTPUT_SECONDS, TimeUnit.SECONDS).join();
         } catch (IOException | RuntimeException | LinkageError e) {
-            end = "did not start from the image [" + recipe.options().image() + "]: " + ports.explain(rootMessage(e));
+            end = "did not start from the image [" + recipe.options().image() + "]: "
+                    + ports.explain(CauseChain.rootOf(e).toString());
             LOG.debug("The container of {} {}", name, end, e);
         } finally {
             isRunning = false;
@@ -113,14 +115,6 @@ final class NodeContainer implements NodeProcess {
         String line = frame.getUtf8StringWithoutLineEnding();
         output.add(line);
         lineListener.accept(line);
-    }
-
-    static String rootMessage(Throwable e) {
-        Throwable cause = e;
-        while (cause.getCause() != null) {
-            cause = cause.getCause();
-        }
-        return cause.toString();
     }
 
     private void remove() {

@@ -14,6 +14,7 @@ import io.tidemark.chaos.internal.stores.CannotRestore;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.modules.TestReplayer;
 import io.tidemark.internal.modules.TestReplayer.Demands;
+import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.names.RunProperties;
 import io.tidemark.requests.FaultKind;
 import java.util.EnumSet;
@@ -22,12 +23,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** One test from its start: records it, checks that it can be replayed, and judges the result by its annotation. */
 final class RecordedTest implements TestReplayer.Recording {
     private static final Demands NONE = new Demands(Set.of(), false, Set.of(), Set.of(), false);
-    private static final int MOST_CAUSES = 20;
 
     /** Guarded by the suite. */
     boolean isReplaying;
@@ -81,9 +80,7 @@ final class RecordedTest implements TestReplayer.Recording {
             return "a library has a version that a replay cannot use: " + failure
                     + ". Use a version that the manual lists for replays";
         }
-        Throwable root = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MOST_CAUSES)
-                .reduce(failure, (outer, inner) -> inner);
+        Throwable root = CauseChain.rootOf(failure);
         String text = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
         return Secrets.UNKNOWN.hide(text.contains(String.valueOf(root.getMessage())) ? text : text + ": " + root);
     }

@@ -7,6 +7,7 @@ import io.tidemark.clients.ClientConfig;
 import io.tidemark.clients.Clients;
 import io.tidemark.clients.SerdeTypes;
 import io.tidemark.clients.ShareConsumers;
+import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.spi.InjectionPoint;
 import io.tidemark.spi.InjectionScope;
 import io.tidemark.spi.ParameterProvider;
@@ -55,19 +56,11 @@ public final class ClientParameters implements ParameterProvider {
             if (e.getClass().getName().startsWith(KAFKAS_OWN)) {
                 throw new IllegalArgumentException(
                         "Cannot inject " + point + ": Kafka refuses its settings " + settings + ": "
-                                + root(e).getMessage() + "; change them with @ClientConfig",
+                                + CauseChain.rootOf(e).getMessage() + "; change them with @ClientConfig",
                         e);
             }
             throw e;
         }
-    }
-
-    private static Throwable root(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root;
     }
 
     private static Object make(

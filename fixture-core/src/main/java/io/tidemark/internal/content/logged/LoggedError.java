@@ -1,6 +1,7 @@
 package io.tidemark.internal.content.logged;
 
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.support.failures.CauseChain;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -81,7 +82,7 @@ public record LoggedError(
 
     /** Returns nothing for a line that explains no failure. Call it in the thread that logs. */
     static Optional<LoggedError> of(LogLine line) {
-        List<Throwable> chain = RootCause.chainOf(line.thrown());
+        List<Throwable> chain = CauseChain.of(line.thrown());
         return kindOf(line, chain)
                 .map(kind -> new LoggedError(
                         System.nanoTime(),
@@ -150,8 +151,7 @@ public record LoggedError(
 
     /** Returns the root cause of an error, and the line of the application that has met it. */
     public static String quote(Throwable error) {
-        List<Throwable> chain = RootCause.chainOf(error);
-        Throwable root = chain.get(chain.size() - 1);
+        Throwable root = CauseChain.rootOf(error);
         return firstLine(root.toString())
                 + CodeLine.ofApplication(
                                 List.of(root.getStackTrace()),

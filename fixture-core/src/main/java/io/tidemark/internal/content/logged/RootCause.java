@@ -2,34 +2,13 @@ package io.tidemark.internal.content.logged;
 
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.content.secrets.Secrets;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps the root cause in the quote of an error. It is at the end of a chain of exceptions, and of a message that wraps another. */
 public final class RootCause {
     private static final String CAUSED_BY = "Caused by: ";
 
-    /** An exception may compute its causes. */
-    private static final int MOST_CAUSES = 1_000;
-
     private RootCause() {}
-
-    /** Returns an error and its causes, the root last. */
-    public static List<Throwable> chainOf(@Nullable Throwable error) {
-        List<Throwable> chain = new ArrayList<>();
-        Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-        for (Throwable next = error;
-                next != null && chain.size() < MOST_CAUSES && seen.add(next);
-                next = next.getCause()) {
-            chain.add(next);
-        }
-        return chain;
-    }
 
     /** Returns the line of the root cause in a printed stack trace; nothing if the error has no cause. */
     public static Optional<String> inTrace(String trace) {

@@ -5,19 +5,17 @@ import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterWork;
 import io.tidemark.HabitControl;
 import io.tidemark.internal.nodes.account.Mismatch;
+import io.tidemark.internal.support.failures.CauseChain;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Remembers the last assertions that have failed on a cluster, so that their errors need not carry anything. Thread-safe. */
 public final class FailedAssertions {
     private static final int MOST_KEPT = 8;
-    private static final int MOST_CAUSES = 20;
     private static final long SLOW_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int PAUSE_FACTOR = 20;
 
@@ -40,8 +38,7 @@ public final class FailedAssertions {
 
     /** Returns the assertion behind the failure of a test, which Awaitility or {@code assertAll} may have wrapped. */
     public static Optional<Failed> behind(Cluster cluster, Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, FailedAssertions::wrappedBy)
-                .limit(MOST_CAUSES)
+        return CauseChain.of(failure, FailedAssertions::wrappedBy).stream()
                 .flatMap(error -> of(cluster).find(error).stream())
                 .findFirst();
     }

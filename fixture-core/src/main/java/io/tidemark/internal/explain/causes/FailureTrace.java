@@ -1,6 +1,7 @@
 package io.tidemark.internal.explain.causes;
 
 import io.tidemark.internal.content.logged.RootCause;
+import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.html.Html;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -44,7 +45,7 @@ public record FailureTrace(String text) {
 
     private static String lineOfRoot(Throwable failure) {
         try {
-            List<Throwable> chain = RootCause.chainOf(failure);
+            List<Throwable> chain = CauseChain.of(failure);
             return chain.size() == 1
                     ? ""
                     : "\nCaused by: "

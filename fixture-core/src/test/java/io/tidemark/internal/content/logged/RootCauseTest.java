@@ -2,6 +2,7 @@ package io.tidemark.internal.content.logged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.internal.support.failures.CauseChain;
 import org.junit.jupiter.api.Test;
 
 class RootCauseTest {
@@ -21,7 +22,7 @@ class RootCauseTest {
         Throwable second = new IllegalStateException("second", first);
         first.initCause(second);
 
-        assertThat(RootCause.chainOf(first)).containsExactly(first, second);
+        assertThat(CauseChain.of(first)).containsExactly(first, second);
     }
 
     @Test

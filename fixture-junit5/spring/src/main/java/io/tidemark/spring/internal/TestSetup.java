@@ -5,6 +5,7 @@ import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.internal.frameworks.SharedRun;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.state.GroupState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,7 +23,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.NestedExceptionUtils;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.ContextHierarchy;
 import org.springframework.test.context.MergedContextConfiguration;
@@ -158,8 +158,7 @@ public final class TestSetup implements SharedRun.Part {
         } catch (Exception e) {
             throw new IllegalStateException(
                     "An instance does not start from the configuration of " + testClass.getSimpleName() + ": "
-                            + Secrets.UNKNOWN.hide(
-                                    NestedExceptionUtils.getMostSpecificCause(e).toString())
+                            + Secrets.UNKNOWN.hide(CauseChain.rootOf(e).toString())
                             + ". If a bean of the test starts a server that the instances are to share, pass \"tidemark.shared=<name of the bean>\"",
                     e);
         }

@@ -1,7 +1,7 @@
 package io.tidemark.junit5.internal.repeat;
 
-import io.tidemark.internal.content.logged.RootCause;
 import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.html.Html;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +30,7 @@ record FailureMark(String place, String message) {
 
     /** Returns the type and the first words of a failure, and its root cause unless they have it, in one line. */
     static String beginningOf(Throwable failure) {
-        List<Throwable> chain = RootCause.chainOf(failure);
-        String root = firstWordsOf(chain.get(chain.size() - 1));
+        String root = firstWordsOf(CauseChain.rootOf(failure));
         String words = firstWordsOf(failure);
         return words.contains(root) ? words : words + ", caused by " + root;
     }

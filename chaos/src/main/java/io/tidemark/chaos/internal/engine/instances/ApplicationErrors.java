@@ -2,12 +2,11 @@ package io.tidemark.chaos.internal.engine.instances;
 
 import io.tidemark.internal.content.logged.LogLine;
 import io.tidemark.internal.content.logged.LogTap;
+import io.tidemark.internal.support.failures.CauseChain;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.apache.kafka.common.errors.SerializationException;
 import org.jspecify.annotations.Nullable;
 
@@ -16,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * changes neither what is logged nor how errors are handled. Thread-safe.
  */
 public final class ApplicationErrors implements AutoCloseable {
-
-    private static final int MOST_CAUSES = 20;
 
     private final Instances instances;
     private final List<Runnable> removals = new ArrayList<>();
@@ -62,11 +59,7 @@ public final class ApplicationErrors implements AutoCloseable {
     private synchronized void add(Throwable error, boolean endsThread) {
         first = first == null ? error : first;
         hasEndedAThread |= endsThread;
-        ofDeserializers += causes(error).anyMatch(SerializationException.class::isInstance) ? 1 : 0;
-    }
-
-    private static Stream<Throwable> causes(Throwable error) {
-        return Stream.iterate(error, Objects::nonNull, Throwable::getCause).limit(MOST_CAUSES);
+        ofDeserializers += CauseChain.of(error).stream().anyMatch(SerializationException.class::isInstance) ? 1 : 0;
     }
 
     public synchronized Optional<Throwable> first() {
