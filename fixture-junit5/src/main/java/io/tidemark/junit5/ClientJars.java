@@ -1,8 +1,8 @@
 package io.tidemark.junit5;
 
 import io.tidemark.broker.text.UserText;
+import io.tidemark.internal.support.forks.BuildFolder;
 import io.tidemark.junit5.internal.nested.ClientVersion;
-import io.tidemark.junit5.internal.report.BuildFolder;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.tidemark.junit5.internal.manners;
 
 import io.tidemark.broker.text.UserText;
-import io.tidemark.junit5.internal.report.BuildFolder;
+import io.tidemark.internal.support.forks.BuildFolder;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.NearMisses;
 import java.nio.file.Path;

@@ -6,6 +6,7 @@ import io.tidemark.ClusterSecrets;
 import io.tidemark.broker.disk.TemporaryFolder;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.internal.support.forks.BuildFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

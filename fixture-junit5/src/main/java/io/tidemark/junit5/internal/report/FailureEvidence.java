@@ -14,6 +14,7 @@ import io.tidemark.internal.explain.evidence.EvidenceCollector;
 import io.tidemark.internal.explain.evidence.EvidencePage;
 import io.tidemark.internal.explain.evidence.EvidenceSecrets;
 import io.tidemark.internal.explain.evidence.EvidenceText;
+import io.tidemark.internal.support.forks.BuildFolder;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.internal.support.names.ProcessConsole;
 import io.tidemark.junit5.internal.nested.NestedInvocation;

@@ -1,4 +1,4 @@
-package io.tidemark.junit5.internal.report;
+package io.tidemark.internal.support.forks;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
