@@ -1,6 +1,7 @@
 package io.tidemark.junit5.internal.manners;
 
 import io.tidemark.internal.support.forks.BuildRun;
+import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.internal.support.forks.FolderLock;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.settings.Habit;
@@ -144,14 +145,14 @@ final class RunReport {
         try {
             Path folder = settings.folder().orElse(null);
             if (folder == null) {
-                text = text() + "No page was written: set tidemark.evidence.directory to a folder";
+                text = text() + "No page was written: set " + EvidenceFolder.SETTING + " to a folder";
             } else if (run.isEmpty()) {
                 text = text() + "The report of this JVM: " + ReportOutput.write(ReportOutput.newPageIn(folder), page());
             } else {
                 text = FolderLock.hold(folder, () -> join(SharedReport.of(folder, run.get(), manners, hasHabits)));
             }
         } catch (IOException | IllegalArgumentException e) {
-            text = text() + "No page was written, see tidemark.evidence.directory: " + e;
+            text = text() + "No page was written, see " + EvidenceFolder.SETTING + ": " + e;
         }
         if (!isSilent()) {
             console.accept(text);

@@ -1,7 +1,6 @@
 package io.tidemark.junit5.internal.manners;
 
-import io.tidemark.broker.text.UserText;
-import io.tidemark.internal.support.forks.BuildFolder;
+import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.NearMisses;
 import java.nio.file.Path;
@@ -39,9 +38,6 @@ public record RunSettings(Function<String, Optional<String>> values) {
 
     /** Returns the folder of the evidence; empty if no files are to be written. */
     Optional<Path> folder() {
-        Optional<String> given = values.apply("tidemark.evidence.directory").map(UserText::strip);
-        return given.isPresent()
-                ? given.filter(name -> !name.equalsIgnoreCase("off")).map(Path::of)
-                : BuildFolder.find().map(build -> build.resolve("tidemark"));
+        return EvidenceFolder.of(values.apply(EvidenceFolder.SETTING));
     }
 }

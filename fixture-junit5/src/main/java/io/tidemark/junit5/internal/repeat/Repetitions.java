@@ -1,6 +1,7 @@
 package io.tidemark.junit5.internal.repeat;
 
 import io.tidemark.Cluster;
+import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.junit5.internal.manners.EvidenceFiles;
 import io.tidemark.junit5.internal.manners.RunSettings;
 import io.tidemark.junit5.internal.nested.NestedInvocation;
@@ -67,7 +68,7 @@ public record Repetitions(ExtensionContext test, Supplier<ClassLoader> classes, 
         }
         NestedInvocation.requireLauncher("Repeating a test");
         Map<String, String> parameters = new HashMap<>(changed);
-        parameters.putAll(Map.of(IS_REPETITION, "true", "tidemark.evidence.directory", "off"));
+        parameters.putAll(Map.of(IS_REPETITION, "true", EvidenceFolder.SETTING, EvidenceFolder.OFF));
         Map<String, String> entries = new HashMap<>();
         ClassLoader loader = classes.get();
         synchronized (loader) {

@@ -14,7 +14,7 @@ import io.tidemark.internal.explain.evidence.EvidenceCollector;
 import io.tidemark.internal.explain.evidence.EvidencePage;
 import io.tidemark.internal.explain.evidence.EvidenceSecrets;
 import io.tidemark.internal.explain.evidence.EvidenceText;
-import io.tidemark.internal.support.forks.BuildFolder;
+import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.internal.support.names.ProcessConsole;
 import io.tidemark.junit5.internal.nested.NestedInvocation;
@@ -40,9 +40,7 @@ import org.slf4j.LoggerFactory;
 /** Writes the evidence of one test or class to a folder beside the test reports, and adds it to its first failure. */
 public final class FailureEvidence implements Consumer<Cluster> {
     private static final Logger LOG = LoggerFactory.getLogger(FailureEvidence.class);
-    private static final String DIRECTORY = "tidemark.evidence.directory";
     private static final String MESSAGE = "tidemark.evidence.message";
-    private static final String OFF = "off";
     private static final int LONGEST_DESCRIPTION = 20_000;
     private static final int MOST_CLOSED = 3;
 
@@ -305,32 +303,29 @@ public final class FailureEvidence implements Consumer<Cluster> {
     private record Written(boolean hasPage, String text) {}
 
     private Written write(CollectedEvidence evidence, Cluster cluster, String fileName) {
-        Optional<String> directory = settings.apply(DIRECTORY)
-                .map(UserText::strip)
-                .or(() -> BuildFolder.find()
-                        .map(folder -> folder.resolve("tidemark").toString()));
-        if (directory.isEmpty()) {
-            return new Written(
-                    false,
-                    "No page was written: [" + Path.of("").toAbsolutePath() + "] has no folder target or build. Set "
-                            + DIRECTORY);
-        }
-        if (directory.get().equalsIgnoreCase(OFF)) {
-            return new Written(false, "");
-        }
+        Optional<String> setting = settings.apply(EvidenceFolder.SETTING);
         try {
-            Path folder = Path.of(directory.get(), name.get().folder());
+            Path directory = EvidenceFolder.of(setting).orElse(null);
+            if (directory == null) {
+                return new Written(
+                        false,
+                        setting.isPresent()
+                                ? ""
+                                : "No page was written: [" + Path.of("").toAbsolutePath()
+                                        + "] has no folder target or build. Set " + EvidenceFolder.SETTING);
+            }
+            Path folder = directory.resolve(name.get().folder());
             String earlier = EarlierEvidence.keep(folder, fileName);
             Path page = EvidencePage.write(evidence, folder, fileName);
             LOG.info("{} failed; the state of its cluster is in {}", evidence.title(), page.toUri());
             attach(page);
             String recording = new EvidenceRecording(
-                            Path.of(directory.get()), Path.of(name.get().folder(), fileName + ".zip"))
+                            directory, Path.of(name.get().folder(), fileName + ".zip"))
                     .save(cluster, settings.apply(EvidenceRecording.MAX_BYTES));
             return new Written(true, "More in " + page.toUri() + recording + earlier);
         } catch (UncheckedIOException | InvalidPathException e) {
             LOG.warn("Cannot write the evidence of the failed test {}", evidence.title(), e);
-            return new Written(false, "No page was written, see " + DIRECTORY + ": " + e.getMessage());
+            return new Written(false, "No page was written, see " + EvidenceFolder.SETTING + ": " + e.getMessage());
         }
     }
 

@@ -2,10 +2,10 @@ package io.tidemark.chaos.internal.engine.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.broker.text.UserText;
 import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.support.forks.BuildRun;
+import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.internal.support.forks.FolderLock;
 import io.tidemark.internal.support.forks.StartOfRun;
 import io.tidemark.internal.support.names.ProcessConsole;
@@ -17,11 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Publishes a report: a page and a Markdown summary beside the reports of the tests, and a few lines on the console. */
 public final class ReportFiles {
-    private static final String DIRECTORY = "tidemark.evidence.directory";
     private static final int MOST_OF_A_TEST = 1_000;
     private static final int LONGEST_FOLDER = 160;
 
@@ -78,7 +76,7 @@ public final class ReportFiles {
                 page = file.toUri().toString();
             }
         } catch (IOException | InvalidPathException e) {
-            problem = "\n  No page was written, see " + DIRECTORY + ": " + e;
+            problem = "\n  No page was written, see " + EvidenceFolder.SETTING + ": " + e;
         }
         // Not a log line: tests often have no logger, or one that shows only warnings.
         console.accept(ReportSummary.console(title, shown.withPage(page)) + problem);
@@ -87,28 +85,13 @@ public final class ReportFiles {
 
     /** Returns the file for the page of a verdict; nothing if no pages are written. */
     static Optional<Path> claimPage(String test) throws IOException {
-        Path all = folder().orElse(null);
+        Path all = EvidenceFolder.ofSystem().orElse(null);
         if (all == null) {
             return Optional.empty();
         }
         Optional<BuildRun> run = BuildRun.current();
         return Optional.of(FolderLock.hold(
                 all, () -> claim(Files.createDirectories(all.resolve(nameOfFolder(test))), StartOfRun.in(all, run))));
-    }
-
-    /** Returns the folder of all reports; nothing if none are written. */
-    public static Optional<Path> folder() {
-        String directory = System.getProperty(DIRECTORY);
-        if (directory == null) {
-            return Stream.of("target", "build")
-                    .map(Path::of)
-                    .filter(Files::isDirectory)
-                    .findFirst()
-                    .map(build -> build.resolve("tidemark"));
-        }
-        return Optional.of(UserText.strip(directory))
-                .filter(name -> !name.equalsIgnoreCase("off"))
-                .map(Path::of);
     }
 
     private static String nameOfFolder(String test) {

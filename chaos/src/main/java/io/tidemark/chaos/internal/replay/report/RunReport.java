@@ -2,9 +2,9 @@ package io.tidemark.chaos.internal.replay.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.chaos.internal.engine.report.ReportFiles;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.support.forks.BuildRun;
+import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.internal.support.forks.FolderLock;
 import io.tidemark.internal.support.forks.StartOfRun;
 import io.tidemark.internal.support.names.ProcessConsole;
@@ -36,7 +36,7 @@ public final class RunReport {
     private boolean hasResults;
 
     public RunReport() {
-        this(ReportFiles::folder, text -> ProcessConsole.println(text.replace("\n", System.lineSeparator())));
+        this(EvidenceFolder::ofSystem, text -> ProcessConsole.println(text.replace("\n", System.lineSeparator())));
     }
 
     RunReport(Supplier<Optional<Path>> folders, Consumer<String> console) {
@@ -80,7 +80,7 @@ public final class RunReport {
                     + FolderLock.hold(folder, () -> write(folder, StartOfRun.in(folder, run)))
                             .toUri();
         } catch (IOException | InvalidPathException e) {
-            return "\nNo report was written, see tidemark.evidence.directory: " + e;
+            return "\nNo report was written, see " + EvidenceFolder.SETTING + ": " + e;
         }
     }
 
