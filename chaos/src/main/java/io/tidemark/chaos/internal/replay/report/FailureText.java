@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.replay.report;
 
+import io.tidemark.chaos.internal.engine.report.ConsoleLines;
 import io.tidemark.chaos.internal.replay.comparison.Guarantee;
 import io.tidemark.chaos.internal.replay.comparison.Guarantees.Finding;
 import io.tidemark.internal.content.secrets.Secrets;

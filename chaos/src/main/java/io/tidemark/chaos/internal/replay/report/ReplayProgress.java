@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.replay.report;
 
+import io.tidemark.chaos.internal.engine.report.ConsoleLines;
 import io.tidemark.chaos.internal.time.SystemTime;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;

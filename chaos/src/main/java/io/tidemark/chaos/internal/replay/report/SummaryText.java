@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.replay.report;
 
+import io.tidemark.chaos.internal.engine.report.ConsoleLines;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -12,6 +12,7 @@ import static io.tidemark.requests.FaultKind.OUTAGE;
 import static io.tidemark.requests.FaultKind.REBALANCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.chaos.internal.engine.report.ConsoleLines;
 import io.tidemark.chaos.internal.replay.comparison.Target;
 import io.tidemark.internal.content.secrets.Secrets;
 import java.util.List;

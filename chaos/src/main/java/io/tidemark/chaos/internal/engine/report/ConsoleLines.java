@@ -1,4 +1,4 @@
-package io.tidemark.chaos.internal.replay.report;
+package io.tidemark.chaos.internal.engine.report;
 
 import io.tidemark.internal.support.html.Html;
 import java.util.ArrayList;
@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Lays out sentences and tables in lines of at most 120 characters. */
-final class ConsoleLines {
-    static final int WIDTH = 120;
+public final class ConsoleLines {
+    public static final int WIDTH = 120;
     private static final String GAP = "  ";
 
     /** A word, or a text in quotes that a user may paste. A word that is too long for a line is divided, unless it is a path. */
@@ -19,7 +19,7 @@ final class ConsoleLines {
     private ConsoleLines() {}
 
     /** Returns the lines of a text. The first begins with the label, and the others with the indentation. */
-    static List<String> wrapped(String label, String text, String indentation) {
+    public static List<String> wrapped(String label, String text, String indentation) {
         List<String> lines = new ArrayList<>();
         StringBuilder line = new StringBuilder(label);
         int end = 0;
@@ -39,12 +39,12 @@ final class ConsoleLines {
         return lines;
     }
 
-    static List<String> wrapped(String indentation, String text) {
+    public static List<String> wrapped(String indentation, String text) {
         return wrapped(indentation, text, indentation + GAP);
     }
 
     /** Aligns the columns of a table. It shortens the first column if the others leave too little room. */
-    static List<String> table(List<List<String>> rows) {
+    public static List<String> table(List<List<String>> rows) {
         int[] widths = IntStream.range(0, rows.isEmpty() ? 0 : rows.get(0).size())
                 .map(column -> rows.stream()
                         .mapToInt(row -> row.get(column).length())
