@@ -4,7 +4,9 @@ import io.tidemark.internal.support.html.Html;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Lays out sentences and tables in lines of at most 120 characters. */
@@ -12,30 +14,54 @@ public final class ConsoleLines {
     public static final int WIDTH = 120;
     private static final String GAP = "  ";
 
-    /** A word, or a text in quotes that a user may paste. A word that is too long for a line is divided, unless it is a path. */
-    private static final Pattern WORD = Pattern.compile(
-            "[^ \"]{0,30}\"[^\" ][^\"]{0,66}\"[^ ]{0,3}(?= |$)|\\[?(/|file:|[A-Z]:\\\\)[^ ]*|[^ ]{1,100}");
+    private static final Pattern MARGIN = Pattern.compile(" {0,20}(\\d{1,4}\\. )?");
+    private static final Pattern PATH = Pattern.compile("\\[?(/|file:|[A-Z]:\\\\)");
+
+    /** Matches what stays on one line: a call or a text in quotes that a user may paste, or a word. */
+    private static final Pattern WORD =
+            Pattern.compile("[^ ]*?" + Redaction.REPEAT + "|[^ \"]{0,30}\"[^\" ][^\"]{0,66}\"[^ ]{0,3}(?= |$)|[^ ]+");
 
     private ConsoleLines() {}
 
-    /** Returns the lines of a text. The first begins with the label, and the others with the indentation. */
+    /** Returns the text with each long line continued on further lines, which are indented by two more spaces. */
+    static String fitted(String text) {
+        return text.lines().map(ConsoleLines::fittedLine).collect(Collectors.joining("\n"));
+    }
+
+    private static String fittedLine(String line) {
+        Matcher found = MARGIN.matcher(line);
+        String margin = found.lookingAt() ? found.group() : "";
+        return line.length() <= WIDTH
+                ? line
+                : String.join(
+                        "\n", wrapped(margin, line.substring(margin.length()), " ".repeat(margin.length()) + GAP));
+    }
+
+    /**
+     * Returns the lines of a text. The first begins with the label, and the others with the indentation. A word that is too long for a line
+     * is divided, unless it is a path or a call to paste. A call that begins in the first half of a line stays there.
+     */
     public static List<String> wrapped(String label, String text, String indentation) {
         List<String> lines = new ArrayList<>();
-        StringBuilder line = new StringBuilder(label);
+        String line = label;
         int end = 0;
-        for (MatchResult word : WORD.matcher(text).results().toList()) {
-            String space = end == 0 || word.start() == end ? "" : " ";
-            if (line.length() + space.length() + word.group().length() > WIDTH
-                    && !line.toString().isBlank()) {
-                lines.add(line.toString().stripTrailing());
-                line = new StringBuilder(indentation);
-            } else {
-                line.append(space);
+        for (MatchResult match : WORD.matcher(text).results().toList()) {
+            String word = match.group();
+            String longer = line + (end == 0 ? "" : text.substring(end, match.start())) + word;
+            boolean isCall = Redaction.hasCall(word);
+            if (longer.length() > WIDTH && line.length() > (isCall ? WIDTH / 2 : indentation.length())) {
+                lines.add(line.stripTrailing());
+                longer = indentation + word;
             }
-            line.append(word.group());
-            end = word.end();
+            line = longer;
+            while (line.length() > WIDTH && !isCall && !PATH.matcher(word).lookingAt()) {
+                int cut = WIDTH - (Character.isLowSurrogate(line.charAt(WIDTH)) ? 1 : 0);
+                lines.add(line.substring(0, cut));
+                line = indentation + line.substring(cut);
+            }
+            end = match.end();
         }
-        lines.add(line.toString().stripTrailing());
+        lines.add(line.stripTrailing());
         return lines;
     }
 

@@ -32,7 +32,7 @@ public final class Progress implements AutoCloseable {
 
     /** @param joining returns the instances that wait for a rebalance, which explains many long waits */
     public Progress(Supplier<List<Integer>> joining, Consumer<String> console) {
-        this(joining, INTERVAL, line -> console.accept(ConsoleWidth.fitted(Redaction.inMessage(line))));
+        this(joining, INTERVAL, line -> console.accept(ConsoleLines.fitted(Redaction.inMessage(line))));
     }
 
     Progress(Supplier<List<Integer>> joining, Duration interval, Consumer<String> lines) {

@@ -21,7 +21,7 @@ public record Redaction(UnaryOperator<String> hide) {
      * Matches a call that users paste, to the end of its line. Nothing in it is hidden: the name of a trial has no values, but may
      * have SQL such as {@code token = lower(?)}.
      */
-    private static final Pattern REPEAT =
+    static final Pattern REPEAT =
             Pattern.compile("(?:\\.seed\\(-?\\d+L\\))?\\.(?:onlyTrial|trialsBetween|allowing)\\(\".*+");
 
     /** Hides the secrets in the message of a verdict, whose components stay as they are. */
@@ -39,12 +39,6 @@ public record Redaction(UnaryOperator<String> hide) {
 
     static boolean hasCall(String line) {
         return REPEAT.matcher(line).find();
-    }
-
-    /** Returns the index at which a call to paste begins; the length of the line if it has none. */
-    static int startOfCall(String line) {
-        Matcher call = REPEAT.matcher(line);
-        return call.find() ? call.start() : line.length();
     }
 
     /** Returns a report as files show it: without secrets, and with an escape for each byte that is no text. */

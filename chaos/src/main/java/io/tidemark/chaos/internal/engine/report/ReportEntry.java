@@ -103,6 +103,6 @@ record ReportEntry(String head, List<String> lines) {
     String text(String margin) {
         StringBuilder text = new StringBuilder(margin + head);
         lines.forEach(line -> text.append('\n').append(margin).append("   ").append(line));
-        return ConsoleWidth.fitted(text.toString());
+        return ConsoleLines.fitted(text.toString());
     }
 }

@@ -17,7 +17,7 @@ public final class ReportFailure {
     /** @param details returns the whole report as text, which takes the place of a page that was not written */
     public static String message(Report report, Supplier<String> details) {
         List<String> parts = new ArrayList<>();
-        parts.add(ConsoleWidth.fitted(report.conclusion() + ": " + whatFailed(report)));
+        parts.add(ConsoleLines.fitted(report.conclusion() + ": " + whatFailed(report)));
         ReportEntry.allOf(report).forEach(entry -> parts.add(entry.text("")));
         ReportText.suspicions(report).stream()
                 .limit(MOST_SUSPICIONS)

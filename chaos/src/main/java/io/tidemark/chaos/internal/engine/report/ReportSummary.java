@@ -14,7 +14,7 @@ public final class ReportSummary {
     /** @param test the name of the test */
     public static String console(String test, Report report) {
         String headline = "Tidemark: " + ReportText.headline(report) + ", in " + test;
-        return ConsoleWidth.fitted(headline.replaceAll("\\p{Cc}+", " "))
+        return ConsoleLines.fitted(headline.replaceAll("\\p{Cc}+", " "))
                 + Stream.concat(entries(report).stream(), untried(report))
                         .map(entry -> "\n" + entry.text("  "))
                         .collect(Collectors.joining())
