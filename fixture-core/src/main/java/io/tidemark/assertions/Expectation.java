@@ -61,15 +61,10 @@ record Expectation<S>(
     }
 
     static Expectation<PartitionState> leaderEpoch(int leaderEpoch) {
-        return new Expectation<>("leader epoch", Integer.toString(leaderEpoch), state -> {
-            int actual = state.leaderEpoch();
-            if (actual == leaderEpoch) {
-                return new Met();
-            }
-            return actual < leaderEpoch
-                    ? new NotYet(Integer.toString(actual))
-                    : new Never(Integer.toString(actual), "a leader epoch never goes back");
-        });
+        return new Expectation<>(
+                "leader epoch",
+                Integer.toString(leaderEpoch),
+                state -> Verdict.ofRising(state.leaderEpoch(), leaderEpoch, "a leader epoch never goes back"));
     }
 
     static Expectation<PartitionState> isr(int... brokerIds) {
@@ -120,22 +115,24 @@ record Expectation<S>(
         return reaches("last stable offset", PartitionState::lastStableOffset, offset);
     }
 
-    /** Expects an offset that only rises, unless unclean leader election is enabled. */
+    /** Expects an offset like {@link #rising}, and tells the diagnosis both numbers, because they count records. */
     private static Expectation<PartitionState> reaches(
             String what, Function<PartitionState, OptionalLong> seen, long offset) {
-        return new Expectation<PartitionState>(what, Long.toString(offset), state -> {
-                    OptionalLong actual = seen.apply(state);
-                    if (actual.isEmpty()) {
-                        return new Unknown(NO_LEADER);
-                    }
-                    if (actual.getAsLong() == offset) {
-                        return new Met();
-                    }
-                    return actual.getAsLong() < offset || state.uncleanElection()
-                            ? new NotYet(Long.toString(actual.getAsLong()))
-                            : new Never(Long.toString(actual.getAsLong()), "a " + what + " never goes back");
-                })
-                .reporting(state -> ofOffset(state, offset, seen.apply(state)));
+        return rising(what, seen, offset).reporting(state -> ofOffset(state, offset, seen.apply(state)));
+    }
+
+    /** Expects an offset that only rises, unless unclean leader election is enabled. */
+    private static Expectation<PartitionState> rising(
+            String what, Function<PartitionState, OptionalLong> seen, long offset) {
+        return new Expectation<>(what, Long.toString(offset), state -> {
+            OptionalLong actual = seen.apply(state);
+            if (actual.isEmpty()) {
+                return new Unknown(NO_LEADER);
+            }
+            return actual.getAsLong() > offset && state.uncleanElection()
+                    ? new NotYet(Long.toString(actual.getAsLong()))
+                    : Verdict.ofRising(actual.getAsLong(), offset, "a " + what + " never goes back");
+        });
     }
 
     static Expectation<PartitionState> noLeader() {
@@ -157,18 +154,7 @@ record Expectation<S>(
     }
 
     static Expectation<PartitionState> logStartOffset(long offset) {
-        return new Expectation<>("log start offset", Long.toString(offset), state -> {
-            OptionalLong actual = state.logStartOffset();
-            if (actual.isEmpty()) {
-                return new Unknown(NO_LEADER);
-            }
-            if (actual.getAsLong() == offset) {
-                return new Met();
-            }
-            return actual.getAsLong() < offset || state.uncleanElection()
-                    ? new NotYet(Long.toString(actual.getAsLong()))
-                    : new Never(Long.toString(actual.getAsLong()), "a log start offset never goes back");
-        });
+        return rising("log start offset", PartitionState::logStartOffset, offset);
     }
 
     static Expectation<PartitionState> logEndOffset(int brokerId, long offset) {

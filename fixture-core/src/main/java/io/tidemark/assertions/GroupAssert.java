@@ -4,7 +4,6 @@ import io.tidemark.Cluster;
 import io.tidemark.GroupHandle;
 import io.tidemark.assertions.GroupLag.Lag;
 import io.tidemark.assertions.Verdict.Met;
-import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
@@ -340,13 +339,7 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
             if (number.isEmpty()) {
                 return new NotYet("none, as the group has not rebalanced yet");
             }
-            String actual = Integer.toString(number.getAsInt());
-            if (number.getAsInt() == wanted) {
-                return new Met();
-            }
-            return number.getAsInt() < wanted
-                    ? new NotYet(actual)
-                    : new Never(actual, "a generation never goes back while the group exists");
+            return Verdict.ofRising(number.getAsInt(), wanted, "a generation never goes back while the group exists");
         }
 
         @Override

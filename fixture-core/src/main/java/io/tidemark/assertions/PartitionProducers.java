@@ -55,13 +55,8 @@ record PartitionProducers(PartitionState state, List<ProducerState> all) {
             if (producer == null) {
                 return new NotYet(NONE);
             }
-            String actual = Integer.toString(producer.producerEpoch());
-            if (producer.producerEpoch() == producerEpoch) {
-                return new Met();
-            }
-            return producer.producerEpoch() < producerEpoch
-                    ? new NotYet(actual)
-                    : new Never(actual, "the epoch of a producer id never goes back");
+            return Verdict.ofRising(
+                    producer.producerEpoch(), producerEpoch, "the epoch of a producer id never goes back");
         });
     }
 

@@ -78,15 +78,11 @@ public final class TransactionAssert extends WaitingAssert<TransactionAssert, Tr
      * early if the epoch is already higher.
      */
     public TransactionAssert hasProducerEpoch(int producerEpoch) {
-        return check(new Expectation<>("producer epoch", Integer.toString(producerEpoch), seen -> {
-            String shown = Integer.toString(seen.producerEpoch());
-            if (seen.producerEpoch() == producerEpoch) {
-                return new Met();
-            }
-            return seen.producerEpoch() < producerEpoch
-                    ? new NotYet(shown)
-                    : new Never(shown, "the epoch of a producer id never goes back");
-        }));
+        return check(new Expectation<>(
+                "producer epoch",
+                Integer.toString(producerEpoch),
+                seen -> Verdict.ofRising(
+                        seen.producerEpoch(), producerEpoch, "the epoch of a producer id never goes back")));
     }
 
     /** Verifies the transaction timeout, which is one minute by default in Kafka. */

@@ -29,4 +29,16 @@ sealed interface Verdict {
      * @param reason why it can never be met
      */
     record Never(String actual, String reason) implements Verdict {}
+
+    /**
+     * Returns the verdict on a number that only rises.
+     *
+     * @param reason says why a higher number is final
+     */
+    static Verdict ofRising(long actual, long expected, String reason) {
+        if (actual == expected) {
+            return new Met();
+        }
+        return actual < expected ? new NotYet(Long.toString(actual)) : new Never(Long.toString(actual), reason);
+    }
 }
