@@ -1,10 +1,10 @@
 package io.tidemark.chaos.internal.numbered;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.internal.engine.content.RecordDecoding;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.state.RecordText;
-import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
@@ -47,7 +46,7 @@ final class InputProducer implements AutoCloseable {
     }
 
     SendOutcome send(List<Numbered> records, boolean isAborted) {
-        records.forEach(one -> noteSecrets(one.record()));
+        records.forEach(one -> KnownSecrets.noteRecord(RecordDecoding.unstored(one.record())));
         try {
             Producer<byte[], byte[]> sender = sender();
             sender.beginTransaction();
@@ -69,15 +68,6 @@ final class InputProducer implements AutoCloseable {
             close();
             return SendOutcome.NOTHING;
         }
-    }
-
-    private static void noteSecrets(ProducerRecord<byte[], byte[]> record) {
-        KnownSecrets.noteRecord(ReplicaRecord.unstored(
-                record.key(),
-                record.value(),
-                Stream.of(record.headers().toArray())
-                        .map(header -> new ReplicaRecord.Header(header.key(), header.value()))
-                        .toList()));
     }
 
     /** The timestamps of a key rise, unless the test or a fault sets them. Otherwise chance would decide that. */

@@ -115,10 +115,12 @@ public final class CoordinatorRequests {
                         });
     }
 
-    /** Returns whether a running broker supports an API, which older releases of Apache Kafka may not. */
-    static boolean serves(Node broker, ApiKey api, long timeoutMs) {
-        ApiVersionsResponse versions = ask(broker, Node.apiVersionsRequest(), ApiVersionsResponse.class, timeoutMs);
-        return versions != null && versions.apiKeys().stream().anyMatch(served -> served.apiKey() == api.id());
+    /** Asks like {@link #ask}. The result is also empty if the broker lacks the API, as older releases of Apache Kafka may. */
+    static <R extends ApiMessage> Optional<R> askIfServed(
+            Node broker, ApiKey api, ApiMessage request, Class<R> answer, long timeoutMs) {
+        return Optional.ofNullable(ask(broker, Node.apiVersionsRequest(), ApiVersionsResponse.class, timeoutMs))
+                .filter(versions -> versions.apiKeys().stream().anyMatch(served -> served.apiKey() == api.id()))
+                .map(versions -> ask(broker, request, answer, timeoutMs));
     }
 
     /** Returns the reply of a node to a command; empty in the cases in which {@link #ask} returns null. */

@@ -1,11 +1,9 @@
 package io.tidemark.internal.observe.inspection;
 
-import io.netty.buffer.Unpooled;
+import io.tidemark.broker.group.shared.ConsumerProtocol;
 import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.message.ConsumerGroupDescribeRequest;
 import io.tidemark.broker.protocol.message.ConsumerGroupDescribeResponse;
-import io.tidemark.broker.protocol.message.ConsumerProtocolAssignment;
 import io.tidemark.broker.protocol.message.DescribeGroupsRequest;
 import io.tidemark.broker.protocol.message.DescribeGroupsResponse;
 import io.tidemark.broker.protocol.message.DescribeGroupsResponse.DescribedGroup;
@@ -22,7 +20,6 @@ import io.tidemark.state.GroupState;
 import io.tidemark.state.GroupState.Epochs;
 import io.tidemark.state.GroupState.Member;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -162,12 +159,7 @@ public final class GroupInspection {
         if (bytes.length < Short.BYTES) {
             return names;
         }
-        short version = (short) ((bytes[0] << 8) | (bytes[1] & 0xff));
-        ConsumerProtocolAssignment assignment = new ConsumerProtocolAssignment();
-        short known = (short) Math.min(version, assignment.highestSupportedVersion());
-        assignment.read(
-                new MessageReader(Unpooled.wrappedBuffer(Arrays.copyOfRange(bytes, Short.BYTES, bytes.length))), known);
-        assignment.assignedPartitions().forEach(topic -> topic.partitions()
+        ConsumerProtocol.assignment(bytes).assignedPartitions().forEach(topic -> topic.partitions()
                 .forEach(number -> names.add(topic.topic() + "-" + number)));
         return names;
     }

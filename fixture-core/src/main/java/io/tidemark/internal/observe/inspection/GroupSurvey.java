@@ -1,12 +1,10 @@
 package io.tidemark.internal.observe.inspection;
 
-import io.netty.buffer.Unpooled;
+import io.tidemark.broker.group.shared.ConsumerProtocol;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.message.ConsumerGroupDescribeRequest;
 import io.tidemark.broker.protocol.message.ConsumerGroupDescribeResponse;
-import io.tidemark.broker.protocol.message.ConsumerProtocolSubscription;
 import io.tidemark.broker.protocol.message.DescribeGroupsRequest;
 import io.tidemark.broker.protocol.message.DescribeGroupsResponse;
 import io.tidemark.broker.protocol.message.ListGroupsRequest;
@@ -20,7 +18,6 @@ import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.StreamsGroupState.Subtopology;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -200,15 +197,9 @@ public final class GroupSurvey {
     }
 
     private static List<String> subscribed(byte[] bytes) {
-        if (bytes.length < Short.BYTES) {
-            return List.of();
-        }
-        short version = (short) ((bytes[0] << 8) | (bytes[1] & 0xff));
-        ConsumerProtocolSubscription subscription = new ConsumerProtocolSubscription();
-        subscription.read(
-                new MessageReader(Unpooled.wrappedBuffer(Arrays.copyOfRange(bytes, Short.BYTES, bytes.length))),
-                (short) Math.min(version, subscription.highestSupportedVersion()));
-        return subscription.topics();
+        return bytes.length < Short.BYTES
+                ? List.of()
+                : ConsumerProtocol.subscription(bytes).topics();
     }
 
     private <R extends ApiMessage> @Nullable R ask(ApiMessage request, Class<R> answer) {

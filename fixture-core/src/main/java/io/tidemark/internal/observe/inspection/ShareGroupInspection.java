@@ -58,19 +58,16 @@ public final class ShareGroupInspection {
     }
 
     private static Optional<DescribedGroup> ask(Node broker, String groupId) {
-        if (!CoordinatorRequests.serves(broker, ApiKey.SHARE_GROUP_DESCRIBE, TIMEOUT_MS)) {
-            return Optional.empty();
-        }
-        ShareGroupDescribeResponse response = CoordinatorRequests.ask(
-                broker,
-                new ShareGroupDescribeRequest().setGroupIds(List.of(groupId)),
-                ShareGroupDescribeResponse.class,
-                TIMEOUT_MS);
-        return response == null
-                ? Optional.empty()
-                : response.groups().stream()
-                        .filter(group -> group.errorCode() == ErrorCode.NONE.code())
-                        .findFirst();
+        return CoordinatorRequests.askIfServed(
+                        broker,
+                        ApiKey.SHARE_GROUP_DESCRIBE,
+                        new ShareGroupDescribeRequest().setGroupIds(List.of(groupId)),
+                        ShareGroupDescribeResponse.class,
+                        TIMEOUT_MS)
+                .stream()
+                .flatMap(response -> response.groups().stream())
+                .filter(group -> group.errorCode() == ErrorCode.NONE.code())
+                .findFirst();
     }
 
     /** Returns the topics that the members of a group have subscribed to; empty if the broker does not answer for it. */

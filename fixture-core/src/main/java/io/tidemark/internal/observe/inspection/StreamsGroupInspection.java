@@ -27,19 +27,16 @@ public final class StreamsGroupInspection {
     private StreamsGroupInspection() {}
 
     private static Optional<DescribedGroup> ask(Node broker, String groupId) {
-        if (!CoordinatorRequests.serves(broker, ApiKey.STREAMS_GROUP_DESCRIBE, TIMEOUT_MS)) {
-            return Optional.empty();
-        }
-        StreamsGroupDescribeResponse response = CoordinatorRequests.ask(
-                broker,
-                new StreamsGroupDescribeRequest().setGroupIds(List.of(groupId)),
-                StreamsGroupDescribeResponse.class,
-                TIMEOUT_MS);
-        return response == null
-                ? Optional.empty()
-                : response.groups().stream()
-                        .filter(group -> group.errorCode() == ErrorCode.NONE.code())
-                        .findFirst();
+        return CoordinatorRequests.askIfServed(
+                        broker,
+                        ApiKey.STREAMS_GROUP_DESCRIBE,
+                        new StreamsGroupDescribeRequest().setGroupIds(List.of(groupId)),
+                        StreamsGroupDescribeResponse.class,
+                        TIMEOUT_MS)
+                .stream()
+                .flatMap(response -> response.groups().stream())
+                .filter(group -> group.errorCode() == ErrorCode.NONE.code())
+                .findFirst();
     }
 
     static Optional<GroupDescription> describe(Node broker, String groupId) {

@@ -50,17 +50,22 @@ public final class RecordDecoding {
 
     /** Returns the record with a decoded key and value. */
     public ProducerRecord<byte[], byte[]> ofInput(ProducerRecord<byte[], byte[]> input) {
-        ReplicaRecord record = ReplicaRecord.unstored(
-                input.key(),
-                input.value(),
-                Stream.of(input.headers().toArray())
-                        .map(header -> new ReplicaRecord.Header(header.key(), header.value()))
-                        .toList());
+        ReplicaRecord record = unstored(input);
         for (ClusterService service : services) {
             record = service.decode(input.topic(), record);
         }
         return new ProducerRecord<>(
                 input.topic(), null, keyOf(record), valueOf(input.topic(), record, false), input.headers());
+    }
+
+    /** Returns the key, the value and the headers of a record that is about to be sent. */
+    public static ReplicaRecord unstored(ProducerRecord<byte[], byte[]> record) {
+        return ReplicaRecord.unstored(
+                record.key(),
+                record.value(),
+                Stream.of(record.headers().toArray())
+                        .map(header -> new ReplicaRecord.Header(header.key(), header.value()))
+                        .toList());
     }
 
     public Map<String, List<String>> fieldsOfOutput(String topic, ReplicaRecord record) {

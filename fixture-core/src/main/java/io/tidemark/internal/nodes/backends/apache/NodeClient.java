@@ -5,9 +5,13 @@ import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.message.ApiVersionsRequest;
 import io.tidemark.broker.protocol.message.ApiVersionsResponse;
+import io.tidemark.broker.protocol.message.DescribeQuorumRequest;
+import io.tidemark.broker.protocol.message.DescribeQuorumResponse;
+import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.internal.nodes.connection.NodeConnection;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
@@ -79,6 +83,15 @@ public final class NodeClient implements Closeable {
         } catch (IOException e) {
             return false;
         }
+    }
+
+    /** Asks for the state of the metadata quorum. The answer has one topic with one partition. */
+    public DescribeQuorumResponse describeQuorum() throws IOException {
+        DescribeQuorumRequest request = new DescribeQuorumRequest()
+                .setTopics(List.of(new DescribeQuorumRequest.TopicData()
+                        .setTopicName(InternalTopics.CLUSTER_METADATA)
+                        .setPartitions(List.of(new DescribeQuorumRequest.PartitionData().setPartitionIndex(0)))));
+        return ask(request, DescribeQuorumResponse.class);
     }
 
     /** Sends a request and waits for the answer. */

@@ -6,19 +6,16 @@ import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.broker.protocol.message.DescribeQuorumRequest;
 import io.tidemark.broker.protocol.message.DescribeQuorumResponse;
 import io.tidemark.broker.protocol.message.MetadataRequest;
 import io.tidemark.broker.protocol.message.MetadataResponse;
 import io.tidemark.broker.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.tidemark.broker.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.tidemark.broker.protocol.message.MetadataResponse.MetadataResponseTopic;
-import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.internal.nodes.backends.MetadataReports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -116,11 +113,7 @@ final class NodeInspection {
 
     /** Returns the epoch in which the controller is active, or -1, and notes how much metadata is committed. */
     private int controllerEpoch(NodeClient asked) throws IOException {
-        DescribeQuorumRequest request = new DescribeQuorumRequest()
-                .setTopics(List.of(new DescribeQuorumRequest.TopicData()
-                        .setTopicName(InternalTopics.CLUSTER_METADATA)
-                        .setPartitions(List.of(new DescribeQuorumRequest.PartitionData().setPartitionIndex(0)))));
-        DescribeQuorumResponse response = asked.ask(request, DescribeQuorumResponse.class);
+        DescribeQuorumResponse response = asked.describeQuorum();
         if (response.errorCode() != ErrorCode.NONE.code()) {
             return NO_EPOCH;
         }

@@ -1,11 +1,9 @@
 package io.tidemark.internal.nodes.backends.existing;
 
 import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.broker.protocol.message.DescribeQuorumRequest;
 import io.tidemark.broker.protocol.message.DescribeQuorumResponse;
 import io.tidemark.broker.protocol.message.DescribeQuorumResponse.PartitionData;
 import io.tidemark.broker.protocol.message.DescribeQuorumResponse.ReplicaState;
-import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.internal.nodes.backends.apache.NodeClient;
 import java.io.IOException;
 import java.util.HashMap;
@@ -25,11 +23,7 @@ record QuorumState(
         int leaderId, int leaderEpoch, long highWatermark, List<Integer> voterIds, Map<Integer, Long> logEndOffsets) {
 
     static QuorumState readFrom(NodeClient broker) throws IOException {
-        DescribeQuorumRequest request = new DescribeQuorumRequest()
-                .setTopics(List.of(new DescribeQuorumRequest.TopicData()
-                        .setTopicName(InternalTopics.CLUSTER_METADATA)
-                        .setPartitions(List.of(new DescribeQuorumRequest.PartitionData().setPartitionIndex(0)))));
-        DescribeQuorumResponse response = broker.ask(request, DescribeQuorumResponse.class);
+        DescribeQuorumResponse response = broker.describeQuorum();
         require(response.errorCode());
         PartitionData quorum = response.topics().get(0).partitions().get(0);
         require(quorum.errorCode());
