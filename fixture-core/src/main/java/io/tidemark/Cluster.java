@@ -1,11 +1,12 @@
 package io.tidemark;
 
+import io.tidemark.backend.Backend;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.Clients;
 import io.tidemark.clients.TargetCluster;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.lifecycle.RunningCluster;
-import io.tidemark.internal.nodes.backends.Backend;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.internal.support.failures.Mistake;
 import io.tidemark.internal.support.waiting.Uninterrupted;
@@ -64,7 +65,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     }
 
     static Cluster start(ClusterSpec spec, Backend backend) {
-        return new Cluster(RunningCluster.start(spec, backend));
+        return new Cluster(RunningCluster.start(spec, backend.unwrap(NodeRunner.class)));
     }
 
     /**

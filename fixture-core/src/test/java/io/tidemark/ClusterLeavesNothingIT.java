@@ -8,9 +8,9 @@ import io.tidemark.backend.Capability;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendNode;
 import io.tidemark.internal.nodes.backends.InProcessBackend;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.HeldReplicas;
@@ -198,8 +198,8 @@ class ClusterLeavesNothingIT {
     }
 
     /** Starts real nodes. The controller fails as soon as it is ready, while the other nodes are still starting. */
-    private static final class LastNodeFails implements Backend {
-        private final Backend real = new InProcessBackend();
+    private static final class LastNodeFails implements NodeRunner {
+        private final NodeRunner real = new InProcessBackend();
 
         @Override
         public String name() {

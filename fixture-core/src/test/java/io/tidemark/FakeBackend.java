@@ -21,8 +21,8 @@ import io.tidemark.broker.time.SystemClock;
 import io.tidemark.broker.types.Metric;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TopicPartition;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * A backend whose nodes only record what is done to them. Every running node is registered in the metadata of all
  * nodes.
  */
-final class FakeBackend implements Backend {
+final class FakeBackend implements NodeRunner {
     final List<String> calls = Collections.synchronizedList(new ArrayList<>());
     final Map<Integer, RuntimeException> startFailures = new HashMap<>();
     final Set<Integer> neverStarting = new HashSet<>();

@@ -1,7 +1,6 @@
 package io.tidemark.backend;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.internal.nodes.backends.Backend;
 
 /**
  * An operation that a {@link Backend} may support. Unsupported operations fail at once with an exception that names the

@@ -1,4 +1,4 @@
-/** What a backend, which runs the nodes of a cluster, can do. */
+/** The backends, which run the nodes of a cluster, and what each of them can do. */
 @NullMarked
 package io.tidemark.backend;
 

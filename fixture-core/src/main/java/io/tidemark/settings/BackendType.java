@@ -1,9 +1,9 @@
 package io.tidemark.settings;
 
+import io.tidemark.backend.Backend;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendProvider;
 import io.tidemark.internal.nodes.backends.InProcessBackend;
 import io.tidemark.internal.nodes.backends.apache.ApacheKafkaBackend;

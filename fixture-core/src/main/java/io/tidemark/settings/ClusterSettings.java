@@ -2,6 +2,7 @@ package io.tidemark.settings;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
+import io.tidemark.backend.Backend;
 import io.tidemark.broker.acl.AclOperation;
 import io.tidemark.broker.acl.Permission;
 import io.tidemark.broker.acl.ResourceType;
@@ -13,7 +14,6 @@ import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.internal.content.layout.ListenerNames;
 import io.tidemark.internal.content.security.AclSpec;
 import io.tidemark.internal.content.security.SecuritySpec;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.existing.ExistingClusterBackend;
 import io.tidemark.internal.support.names.ReplayNotice;
 import io.tidemark.internal.support.names.RunProperties;

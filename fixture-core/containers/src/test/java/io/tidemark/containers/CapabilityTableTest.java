@@ -2,8 +2,8 @@ package io.tidemark.containers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.backend.Backend;
 import io.tidemark.backend.Capability;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.apache.ApacheKafkaBackend;
 import io.tidemark.internal.nodes.backends.existing.ExistingClusterBackend;
 import io.tidemark.settings.BackendType;

@@ -32,7 +32,7 @@ class ContainerVolumeIT {
     private static Cluster start(Cluster.Builder settings) {
         return settings.combined(true)
                 .backend(BackendType.CONTAINERS)
-                .start(new ContainerBackend(ContainerOptions.DEFAULT, FolderSharing.NEVER));
+                .start(new ContainerNodes(ContainerOptions.DEFAULT, FolderSharing.NEVER));
     }
 
     private static void send(Cluster cluster, String order) throws Exception {

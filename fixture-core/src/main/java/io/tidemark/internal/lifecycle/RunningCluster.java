@@ -14,8 +14,8 @@ import io.tidemark.internal.content.files.ClusterFiles;
 import io.tidemark.internal.content.files.ClusterFolder;
 import io.tidemark.internal.content.layout.DeclaredLayout;
 import io.tidemark.internal.content.security.ClusterSecurity;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.ExistingCluster;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.control.ClusterControl;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.ClusterView;
@@ -87,7 +87,7 @@ public final class RunningCluster {
 
     private FeatureLevels firstFeatures = new FeatureLevels(Map.of());
 
-    private RunningCluster(ClusterSpec spec, Backend backend) {
+    private RunningCluster(ClusterSpec spec, NodeRunner backend) {
         this.spec = spec;
         this.control = new ClusterControl(backend);
         SplittableRandom random = new SplittableRandom(spec.seed());
@@ -141,7 +141,7 @@ public final class RunningCluster {
     }
 
     /** Starts a cluster. If that fails, nothing of it is left. */
-    public static RunningCluster start(ClusterSpec spec, Backend backend) {
+    public static RunningCluster start(ClusterSpec spec, NodeRunner backend) {
         MissingLibraries.ofProject().warnOfLostLog();
         RunningCluster cluster = new RunningCluster(spec, backend);
         try {

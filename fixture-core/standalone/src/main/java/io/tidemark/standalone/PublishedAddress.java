@@ -2,9 +2,9 @@ package io.tidemark.standalone;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.faults.event.NodeListener;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendNode;
 import io.tidemark.internal.nodes.backends.InProcessBackend;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import java.util.EnumSet;
 import java.util.List;
@@ -30,11 +30,11 @@ record PublishedAddress(String listener, String host, int port, int firstId) {
     }
 
     /** Returns a backend whose brokers listen at all interfaces for these addresses. */
-    static Backend backend(List<PublishedAddress> published) {
+    static NodeRunner backend(List<PublishedAddress> published) {
         return new PublishingBackend(new InProcessBackend(), published);
     }
 
-    private record PublishingBackend(Backend real, List<PublishedAddress> published) implements Backend {
+    private record PublishingBackend(NodeRunner real, List<PublishedAddress> published) implements NodeRunner {
         @Override
         public String name() {
             return real.name();

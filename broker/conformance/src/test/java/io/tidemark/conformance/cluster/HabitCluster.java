@@ -4,9 +4,9 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterHabits;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.faults.event.NodeListener;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendNode;
 import io.tidemark.internal.nodes.backends.ExistingCluster;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import io.tidemark.settings.Habit;
 import java.util.List;
@@ -17,7 +17,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Hands the nodes of the test kit to a {@link Cluster} of the fixture, which gives them the habits of {@code tidemark.manners}. */
-record HabitCluster(String clusterId, Map<Integer, SuiteNode> nodes, Set<Capability> capabilities) implements Backend {
+record HabitCluster(String clusterId, Map<Integer, SuiteNode> nodes, Set<Capability> capabilities)
+        implements NodeRunner {
     private static final Set<Habit> HABITS = Habit.parse(System.getProperty(Habit.PROPERTY, ""));
 
     static boolean isWanted() {

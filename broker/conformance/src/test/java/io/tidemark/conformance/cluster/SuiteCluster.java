@@ -4,8 +4,8 @@ import io.tidemark.Cluster;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.faults.control.BrokerCommand;
 import io.tidemark.broker.faults.event.NodeListener;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.settings.BackendType;
@@ -25,7 +25,7 @@ public final class SuiteCluster {
     private static volatile Set<String> defaultsOff = Set.of();
 
     private final String id;
-    private final Backend backend = BackendType.DEFAULT.create();
+    private final NodeRunner backend = BackendType.DEFAULT.create().unwrap(NodeRunner.class);
     private final Map<Integer, SuiteNode> nodes = new ConcurrentSkipListMap<>();
     private @Nullable Cluster withHabits;
 

@@ -1,7 +1,7 @@
 package io.tidemark.containers.internal;
 
+import io.tidemark.backend.Backend;
 import io.tidemark.containers.ContainerOptions;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendProvider;
 
 /**

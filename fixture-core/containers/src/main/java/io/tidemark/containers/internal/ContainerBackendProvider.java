@@ -1,8 +1,8 @@
 package io.tidemark.containers.internal;
 
+import io.tidemark.backend.Backend;
 import io.tidemark.containers.ContainerBackend;
 import io.tidemark.containers.ContainerOptions;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendProvider;
 import java.util.Objects;
 import org.testcontainers.containers.GenericContainer;

@@ -1,5 +1,6 @@
 package io.tidemark.internal.nodes.backends;
 
+import io.tidemark.backend.Backend;
 import java.util.ServiceLoader;
 
 /**

@@ -23,7 +23,7 @@ import java.util.function.Consumer;
 public final class ClusterCommands {
     private static final int EVERY_NODE = -1;
 
-    private final Backend backend;
+    private final NodeRunner backend;
     private volatile HaltCheck halts = () -> {};
     private volatile Consumer<FaultCommand> beginnings = command -> {};
     /** The latest run of each node, by its id. */
@@ -37,7 +37,7 @@ public final class ClusterCommands {
         }
     }
 
-    public ClusterCommands(Backend backend) {
+    public ClusterCommands(NodeRunner backend) {
         this.backend = backend;
     }
 

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * node.start().get();
  * }</pre>
  */
-public final class InProcessBackend implements Backend {
+public final class InProcessBackend implements NodeRunner {
     private static final Set<Capability> CAPABILITIES = Collections.unmodifiableSet(EnumSet.allOf(Capability.class));
 
     private final NodeStalls stalls = new NodeStalls();

@@ -1,5 +1,5 @@
 /**
- * Runs the nodes of a cluster. A {@link io.tidemark.internal.nodes.backends.Backend} creates nodes and declares its capabilities.
+ * Runs the nodes of a cluster. A {@link io.tidemark.internal.nodes.backends.NodeRunner} creates nodes and declares its capabilities.
  * {@link io.tidemark.internal.nodes.backends.InProcessBackend} runs each node on its own event loop in this JVM.
  *
  * <p>The methods of {@link io.tidemark.internal.nodes.backends.BackendNode} start, pause and end a node, as signals do with a process.
@@ -13,7 +13,7 @@
  * <h2>Nodes, commands and events</h2>
  *
  * <p>{@code Cluster} reserves a port for each listener, assigns a folder to each node, and writes each node's
- * configuration with Kafka's property names ({@code NodeSpec}). A {@code Backend} creates the nodes, which start in
+ * configuration with Kafka's property names ({@code NodeSpec}). A {@code NodeRunner} creates the nodes, which start in
  * parallel, and declares its capabilities. {@code InProcessBackend} runs the nodes in this JVM, and
  * {@code ProcessBackend} runs each one in a JVM of its own.
  *

@@ -15,11 +15,11 @@ import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.faults.event.TriggerQuestion;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendNode;
 import io.tidemark.internal.nodes.backends.ClusterCommands;
 import io.tidemark.internal.nodes.backends.HaltCheck;
 import io.tidemark.internal.nodes.backends.InProcessBackend;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import io.tidemark.internal.nodes.journal.ClusterJournal;
 import io.tidemark.requests.RequestFaultRegistry;
@@ -33,7 +33,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Controls the nodes of one cluster through its {@link Backend}: creates them, injects faults, and receives what they
+ * Controls the nodes of one cluster through its {@link NodeRunner}: creates them, injects faults, and receives what they
  * report. Thread-safe.
  *
  * <pre>{@code
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterControl {
     private static final String SKEW = "skew of the clock";
 
-    private final Backend backend;
+    private final NodeRunner backend;
     private final ClusterCommands commands;
     private final Obstacles obstacles;
     private final ClusterTime clock;
@@ -61,7 +61,7 @@ public final class ClusterControl {
 
     private @Nullable RemoteFaultControl remoteFaults;
 
-    public ClusterControl(Backend backend) {
+    public ClusterControl(NodeRunner backend) {
         this.backend = backend;
         this.commands = new ClusterCommands(backend);
         this.obstacles = new Obstacles(commands);
@@ -154,7 +154,7 @@ public final class ClusterControl {
         commands.reportCrash(nodeId);
     }
 
-    /** See {@link Backend#noticesCrashes}. */
+    /** See {@link NodeRunner#noticesCrashes}. */
     public boolean noticesCrashes() {
         return backend.noticesCrashes();
     }

@@ -76,10 +76,10 @@ abstract class BackendContract {
     private final Reports reports = new Reports();
     private PortReservation clients;
     private PortReservation controllers;
-    private Backend backend;
+    private NodeRunner backend;
     private BackendNode node;
 
-    abstract Backend backend();
+    abstract NodeRunner backend();
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {

@@ -70,7 +70,7 @@ class ClusterCommandsTest {
         }
     }
 
-    private static final class RecordingBackend implements Backend {
+    private static final class RecordingBackend implements NodeRunner {
         @Override
         public String name() {
             return "recording";

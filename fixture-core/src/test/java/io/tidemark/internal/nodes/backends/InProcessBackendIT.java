@@ -2,7 +2,7 @@ package io.tidemark.internal.nodes.backends;
 
 class InProcessBackendIT extends BackendContract {
     @Override
-    Backend backend() {
+    NodeRunner backend() {
         return new InProcessBackend();
     }
 }

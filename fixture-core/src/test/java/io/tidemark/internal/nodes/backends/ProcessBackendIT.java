@@ -4,7 +4,7 @@ import io.tidemark.internal.nodes.backends.process.ProcessBackend;
 
 class ProcessBackendIT extends BackendContract {
     @Override
-    Backend backend() {
+    NodeRunner backend() {
         return new ProcessBackend();
     }
 }

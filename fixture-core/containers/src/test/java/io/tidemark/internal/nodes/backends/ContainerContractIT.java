@@ -6,7 +6,7 @@ import io.tidemark.settings.BackendType;
 @RequiresEngine
 class ContainerContractIT extends BackendContract {
     @Override
-    Backend backend() {
-        return BackendType.CONTAINERS.create();
+    NodeRunner backend() {
+        return BackendType.CONTAINERS.create().unwrap(NodeRunner.class);
     }
 }

@@ -2,8 +2,8 @@ package io.tidemark.internal.nodes.backends.apache;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.faults.event.NodeListener;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import io.tidemark.internal.nodes.backends.process.JvmProcess;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * node.start().get();
  * }</pre>
  */
-public final class ApacheKafkaBackend implements Backend {
+public final class ApacheKafkaBackend implements NodeRunner {
     private static final int ANY_PORT = 0;
 
     private final KafkaCluster cluster;

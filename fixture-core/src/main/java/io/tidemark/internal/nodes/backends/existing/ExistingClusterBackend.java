@@ -7,9 +7,9 @@ import io.tidemark.broker.protocol.message.MetadataResponse;
 import io.tidemark.broker.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendNode;
 import io.tidemark.internal.nodes.backends.ExistingCluster;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import io.tidemark.internal.nodes.backends.apache.NodeClient;
 import io.tidemark.internal.nodes.backends.apache.RequestThreads;
@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * ExistingCluster cluster = new ExistingClusterBackend("kafka.test:9092").existing().orElseThrow();
  * }</pre>
  */
-public final class ExistingClusterBackend implements Backend {
+public final class ExistingClusterBackend implements NodeRunner {
     /** The system property with the address of the cluster, as in the setting {@code bootstrap.servers} of clients. */
     public static final String PROPERTY = "tidemark.bootstrap.servers";
 

@@ -8,9 +8,9 @@ import io.tidemark.broker.faults.wire.Encoding;
 import io.tidemark.broker.faults.wire.Encodings;
 import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.MessageWriter;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendNode;
 import io.tidemark.internal.nodes.backends.InProcessBackend;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -84,7 +84,7 @@ public final class NodeProgram {
      *
      * @param backend creates the backend that runs the node
      */
-    public static void run(String[] arguments, Supplier<Backend> backend) {
+    public static void run(String[] arguments, Supplier<NodeRunner> backend) {
         try {
             if (arguments.length == 0) {
                 runWithInput(System.in, backend);
@@ -98,7 +98,7 @@ public final class NodeProgram {
         }
     }
 
-    private static void runWithInput(InputStream input, Supplier<Backend> backend) throws IOException {
+    private static void runWithInput(InputStream input, Supplier<NodeRunner> backend) throws IOException {
         Setup setup = read(input);
         Thread ending = new Thread(() -> haltAtEndOf(input), "tidemark-end-of-test");
         ending.setDaemon(true);
@@ -106,7 +106,7 @@ public final class NodeProgram {
         run(setup, new InetSocketAddress(HOST, 0), 0, backend);
     }
 
-    private static void runInContainer(Path file, int port, Supplier<Backend> backend) throws IOException {
+    private static void runInContainer(Path file, int port, Supplier<NodeRunner> backend) throws IOException {
         Setup setup;
         try (InputStream input = Files.newInputStream(file)) {
             setup = read(input);
@@ -123,7 +123,7 @@ public final class NodeProgram {
         return Setup.of(frame);
     }
 
-    private static void run(Setup setup, InetSocketAddress address, int connectTimeoutMs, Supplier<Backend> backend)
+    private static void run(Setup setup, InetSocketAddress address, int connectTimeoutMs, Supplier<NodeRunner> backend)
             throws IOException {
         Consumer<String> log = System.out::println;
         ControlSocket socket;

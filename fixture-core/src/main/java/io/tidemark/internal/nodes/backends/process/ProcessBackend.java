@@ -3,8 +3,8 @@ package io.tidemark.internal.nodes.backends.process;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.faults.event.NodeListener;
-import io.tidemark.internal.nodes.backends.Backend;
 import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * node.start().get();
  * }</pre>
  */
-public final class ProcessBackend implements Backend {
+public final class ProcessBackend implements NodeRunner {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessBackend.class);
 
     @Override

@@ -1,25 +1,19 @@
 package io.tidemark.internal.nodes.backends;
 
-import io.tidemark.backend.Capability;
+import io.tidemark.backend.Backend;
 import io.tidemark.broker.faults.event.NodeListener;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.Set;
 
 /**
- * Runs the nodes of a cluster, for example in this JVM, as processes or in containers. Thread-safe.
+ * The side of a {@link Backend} that the fixture uses: it creates the nodes of a cluster, and removes what they leave. Thread-safe.
  *
  * <pre>{@code
  * BackendNode node = backend.create(spec, listener);
  * node.start().get();
  * }</pre>
  */
-public interface Backend {
-    /** Returns the name for error messages, for example {@code in-process}. */
-    String name();
-
-    Set<Capability> capabilities();
-
+public interface NodeRunner extends Backend {
     /**
      * Returns the cluster that the backend connects to instead of starting nodes; empty if it starts them. Its
      * nodes are then {@linkplain #create created} with these ids.
