@@ -1,16 +1,23 @@
 package io.tidemark.architecture;
 
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import io.tidemark.internal.habits.effects.Judgement;
+import io.tidemark.internal.stray.OutsideOfGroups;
+import io.tidemark.internal.support.UsesLaterGroup;
 import io.tidemark.rules.GeneralRules;
 import io.tidemark.rules.ModuleCode;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.internals.ProducerBatch;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +44,8 @@ class FixtureCoreRulesTest {
 
     private static final ArchRule KAFKA_CLIENTS_IS_OPTIONAL = noClasses()
             .that()
-            .resideOutsideOfPackages("io.tidemark.clients..", "io.tidemark.internal.nodes.plugins")
+            .resideOutsideOfPackages(
+                    "io.tidemark.clients..", "io.tidemark.internal.clients..", "io.tidemark.internal.nodes.plugins")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("org.apache.kafka..")
@@ -50,6 +58,32 @@ class FixtureCoreRulesTest {
             .resideInAPackage("io.tidemark.internal.habits.effects")
             .because(
                     "verdicts and replays read tables too; keep what judges a redelivery in io.tidemark.internal.habits.effects");
+
+    /** The groups of packages below {@code io.tidemark.internal}. Each may use only those before it. */
+    private static final List<String> GROUPS = Stream.of(
+                    "support", "content", "clients", "nodes", "observe", "lifecycle", "explain", "habits", "modules")
+            .map(group -> "io.tidemark.internal." + group + "..")
+            .toList();
+
+    private static final ArchRule GROUPS_KEEP_THEIR_ORDER = CompositeArchRule.of(IntStream.range(1, GROUPS.size())
+                    .mapToObj(group -> noClasses()
+                            .that()
+                            .resideInAnyPackage(GROUPS.subList(0, group).toArray(String[]::new))
+                            .should()
+                            .dependOnClassesThat()
+                            .resideInAPackage(GROUPS.get(group)))
+                    .toList())
+            .because("a group can be understood without those after it; move the class to a later group, or what it"
+                    + " needs to an earlier one");
+
+    private static final ArchRule INTERNAL_CLASSES_ARE_IN_GROUPS = classes()
+            .that()
+            .resideInAPackage("io.tidemark.internal..")
+            .and()
+            .doNotHaveFullyQualifiedName("io.tidemark.internal.package-info")
+            .should()
+            .resideInAnyPackage(GROUPS.toArray(String[]::new))
+            .because("a package outside of the groups has no place in their order; see io.tidemark.internal");
 
     private static final ModuleCode MODULE = ModuleCode.ofThisModule();
 
@@ -104,6 +138,23 @@ class FixtureCoreRulesTest {
     @Test
     void readsTablesWithoutTheHabitOfRedelivery() {
         KNOWS_NO_HABIT.check(MODULE.classes().that(resideInAPackage("io.tidemark.internal.content.tables")));
+    }
+
+    @Test
+    void keepsTheOrderOfTheInternalGroups() {
+        INTERNAL_CLASSES_ARE_IN_GROUPS.check(MODULE.classes());
+        GROUPS_KEEP_THEIR_ORDER.check(MODULE.classes());
+    }
+
+    @Test
+    void rulesForGroupsBite() {
+        JavaClasses violating = new ClassFileImporter().importClasses(UsesLaterGroup.class, OutsideOfGroups.class);
+
+        assertThatThrownBy(() -> GROUPS_KEEP_THEIR_ORDER.check(violating))
+                .hasMessageContainingAll("UsesLaterGroup", "NodeRunner");
+        assertThatThrownBy(() -> INTERNAL_CLASSES_ARE_IN_GROUPS.check(violating))
+                .hasMessageContaining("OutsideOfGroups")
+                .hasMessageNotContaining("UsesLaterGroup");
     }
 
     @Test

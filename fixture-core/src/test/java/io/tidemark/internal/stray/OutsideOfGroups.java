@@ -1,0 +1,4 @@
+package io.tidemark.internal.stray;
+
+/** Is in no group on purpose, for {@code FixtureCoreRulesTest}. */
+public record OutsideOfGroups() {}
