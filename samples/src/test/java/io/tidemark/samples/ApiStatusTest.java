@@ -15,6 +15,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,40 +30,19 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Keeps the types for users apart from the internal ones. It reads sources, so that it covers every module. */
+@Tag("lint")
 class ApiStatusTest {
-    /** Released signatures, which have to stay. Add no line. */
-    private static final String INTERNAL_TYPES_IN_SIGNATURES = """
-            AcknowledgedWrite -> broker.protocol.message.ProduceResponse
-            BackendType -> backend.Backend
-            Cluster -> backend.Backend
-            ClusterNode -> broker.protocol.ApiMessage
-            ClusterSettings -> backend.Backend
-            ClusterSettings -> broker.acl.ResourceType
-            ClusterSettings -> settings.ClusterSpec
-            ContainerBackend -> backend.Backend
-            ContainerBackend -> backend.BackendNode
-            ContainerBackend -> backend.NodeSpec
-            ContainerBackend -> broker.faults.event.NodeListener
-            KafkaRequests -> broker.protocol.message.EndTxnRequest
-            KafkaRequests -> broker.protocol.message.OffsetCommitRequest
-            KafkaRequests -> broker.protocol.message.ProduceRequest
-            ObservedMessage -> broker.protocol.ApiMessage
-            PageCacheReport -> broker.disk.PageResidency
-            PageCacheReport -> broker.types.TopicPartition
-            ReplicaRecord -> broker.record.LogRecord
-            ReplicaRecord -> broker.record.RecordBatch
-            ReplicaState -> broker.types.ReplicaSnapshot
-            RequestAnswer -> broker.protocol.ApiMessage
-            TierState -> broker.types.TierSnapshot
-            """;
-
     private static final String MARK_FOR_IDES = "@org.jetbrains.annotations.ApiStatus.Internal";
 
     /** The API as {@code docs/versions.md} lists it: packages and single types. */
     private static final List<String> LISTED = new ArrayList<>();
+    /** The part of the API whose reference is Kafka's protocol guide: the generated messages and their interface. */
+    private static final List<String> PROTOCOL = new ArrayList<>();
     /** The public top-level types of the API, by their full names. */
     private static final Map<String, ApiType> TYPES = new TreeMap<>();
 
@@ -82,12 +63,22 @@ class ApiStatusTest {
         for (String row : all("(?m)^\\| (?:packages|single types) \\|(.*)", page)) {
             LISTED.addAll(all("`(.+?)`", row));
         }
+        for (String row : all("(?m)^\\| Kafka's protocol \\|(.*)", page)) {
+            PROTOCOL.addAll(all("`(.+?)`", row));
+        }
+        LISTED.addAll(PROTOCOL);
         Set<Path> sources = new TreeSet<>();
         for (String module : all("<module>(.+)</module>", pom)) {
             for (String name : LISTED) {
                 sources.addAll(sourcesOf(DocsTest.ROOT.resolve(module + "/src/main/java/" + name.replace('.', '/'))));
             }
         }
+        TYPES.putAll(publicTypesIn(sources));
+        assertThat(TYPES).containsKey("io.tidemark.Cluster");
+    }
+
+    private static Map<String, ApiType> publicTypesIn(Set<Path> sources) throws IOException {
+        Map<String, ApiType> types = new TreeMap<>();
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
             JavacTask task = (JavacTask) compiler.getTask(
@@ -96,12 +87,12 @@ class ApiStatusTest {
                 for (Tree declaration : file.getTypeDecls()) {
                     if (declaration instanceof ClassTree type && isVisible(type.getModifiers(), false)) {
                         String text = file.getSourceFile().getCharContent(true).toString();
-                        TYPES.put(file.getPackageName() + "." + type.getSimpleName(), new ApiType(file, type, text));
+                        types.put(file.getPackageName() + "." + type.getSimpleName(), new ApiType(file, type, text));
                     }
                 }
             }
         }
-        assertThat(TYPES).containsKey("io.tidemark.Cluster");
+        return types;
     }
 
     @Test
@@ -155,20 +146,91 @@ class ApiStatusTest {
 
         assertThat(all("<sourceFileInclude>(.+?)(?:/\\*)?\\.java<", pom))
                 .map(path -> path.replace('/', '.'))
-                .containsAll(LISTED);
+                .containsAll(
+                        LISTED.stream().filter(name -> !PROTOCOL.contains(name)).toList());
     }
 
     @Test
-    void noNewInternalTypeIsInASignatureForUsers() {
-        Set<String> found = new TreeSet<>();
-        TYPES.values().stream().filter(type -> !type.isInternal()).forEach(type -> namedBy(type).stream()
-                .filter(name -> TYPES.containsKey(name) ? TYPES.get(name).isInternal() : !LISTED.contains(name))
-                .forEach(name -> found.add(type.tree().getSimpleName() + " -> " + name.replace("io.tidemark.", ""))));
+    void noInternalTypeIsInASignatureForUsers() {
+        List<ApiType> forUsers = TYPES.keySet().stream()
+                .filter(name -> !TYPES.get(name).isInternal() && !PROTOCOL.contains(name))
+                .map(TYPES::get)
+                .toList();
 
-        assertThat(found)
+        assertThat(internalTypesIn(forUsers))
                 .as("internal types in signatures for users; use a type for users, or make the member package-private")
-                .containsExactlyInAnyOrderElementsOf(
-                        INTERNAL_TYPES_IN_SIGNATURES.lines().toList());
+                .isEmpty();
+    }
+
+    @Test
+    void findsTheInternalTypesInSignatures(@TempDir Path folder) throws IOException {
+        Path source = Files.writeString(folder.resolve("Leak.java"), """
+                package io.tidemark;
+                import io.tidemark.broker.record.RecordBatch;
+                import io.tidemark.internal.nodes.backends.NodeRunner;
+                import io.tidemark.internal.nodes.node.Node;
+                public abstract class Leak implements NodeRunner {
+                    protected abstract java.util.List<RecordBatch> batches(Cluster cluster);
+                    public record Nested(TestMistakes mistakes) {}
+                    abstract Node hidden();
+                }
+                """);
+
+        assertThat(internalTypesIn(publicTypesIn(Set.of(source)).values()))
+                .containsExactly(
+                        "Leak -> io.tidemark.TestMistakes",
+                        "Leak -> io.tidemark.broker.record.RecordBatch",
+                        "Leak -> io.tidemark.internal.nodes.backends.NodeRunner");
+    }
+
+    @Test
+    void aJarForUsersHasOnlyTheirPackagesBesideInternal() throws IOException {
+        List<String> misplaced = new ArrayList<>();
+        for (Path root : publishedSources()) {
+            List<String> names = packagesIn(root).stream()
+                    .map(folder -> root.relativize(folder).toString().replace(File.separatorChar, '.'))
+                    .toList();
+            // The broker's jars and the standalone program have no package for users.
+            if (names.stream().anyMatch(LISTED::contains)) {
+                misplaced.addAll(misplacedAmong(names));
+            }
+        }
+
+        assertThat(misplaced)
+                .as("packages to move below the one package [internal] of their jar, or to list in docs/versions.md")
+                .isEmpty();
+    }
+
+    @Test
+    void findsAnUnlistedPackageAndASecondInternalOne() {
+        assertThat(misplacedAmong(List.of(
+                        "io.tidemark",
+                        "io.tidemark.clients.internal",
+                        "io.tidemark.internal.nodes",
+                        "io.tidemark.waiting")))
+                .containsExactly("io.tidemark.clients.internal", "io.tidemark.waiting");
+    }
+
+    /** Returns the packages of a jar that are neither for users nor below the {@code internal} that is nearest to the root. */
+    private static List<String> misplacedAmong(List<String> packages) {
+        String internal = packages.stream()
+                .flatMap(name -> all("^(.*?\\.internal\\.)", name + ".").stream())
+                .min(Comparator.comparingInt(String::length))
+                .orElse("internal.");
+        return packages.stream()
+                .filter(name -> !LISTED.contains(name) && !(name + ".").startsWith(internal))
+                .toList();
+    }
+
+    /** Returns a line such as {@code Cluster -> io.tidemark.TestMistakes} for each internal type that one of the types shows. */
+    private static Set<String> internalTypesIn(Collection<ApiType> types) {
+        Set<String> found = new TreeSet<>();
+        types.forEach(type -> namedBy(type).stream()
+                .filter(name -> TYPES.containsKey(name)
+                        ? TYPES.get(name).isInternal()
+                        : !LISTED.contains(name) && !PROTOCOL.contains(name.replaceFirst("\\.\\w+$", "")))
+                .forEach(name -> found.add(type.tree().getSimpleName() + " -> " + name)));
+        return found;
     }
 
     /** Returns the full names of Tidemark's top-level types in the visible signatures of a type. */
