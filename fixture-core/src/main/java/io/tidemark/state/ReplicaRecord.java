@@ -1,8 +1,5 @@
 package io.tidemark.state;
 
-import io.netty.buffer.ByteBuf;
-import io.tidemark.broker.record.LogRecord;
-import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.ApiStatus;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -60,18 +57,25 @@ public final class ReplicaRecord {
         }
     }
 
-    private ReplicaRecord(RecordBatch batch, LogRecord record) {
-        this.offset = record.offset();
-        this.leaderEpoch = batch.partitionLeaderEpoch();
-        this.timestampMs = record.timestamp();
-        this.producerId = batch.producerId();
-        this.producerEpoch = batch.producerEpoch();
-        this.transactionOutcome = batch.isTransactional() ? TransactionOutcome.OPEN : TransactionOutcome.PLAIN;
-        this.key = bytes(record.key());
-        this.value = bytes(record.value());
-        this.headers = record.headers().stream()
-                .map(header -> new Header(header.key(), header.value()))
-                .toList();
+    /** Creates a record of a log, outside of a transaction. The arrays are not copied. */
+    public ReplicaRecord(
+            long offset,
+            int leaderEpoch,
+            long timestampMs,
+            long producerId,
+            short producerEpoch,
+            byte @Nullable [] key,
+            byte @Nullable [] value,
+            List<Header> headers) {
+        this.offset = offset;
+        this.leaderEpoch = leaderEpoch;
+        this.timestampMs = timestampMs;
+        this.producerId = producerId;
+        this.producerEpoch = producerEpoch;
+        this.transactionOutcome = TransactionOutcome.PLAIN;
+        this.key = key;
+        this.value = value;
+        this.headers = headers;
         this.decodedKey = null;
         this.decodedValue = null;
         this.decodingProblem = null;
@@ -97,28 +101,9 @@ public final class ReplicaRecord {
         this.decodingProblem = decodingProblem;
     }
 
-    private ReplicaRecord(byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
-        this.offset = -1;
-        this.leaderEpoch = -1;
-        this.timestampMs = -1;
-        this.producerId = -1;
-        this.producerEpoch = -1;
-        this.transactionOutcome = TransactionOutcome.PLAIN;
-        this.key = key;
-        this.value = value;
-        this.headers = headers;
-        this.decodedKey = null;
-        this.decodedValue = null;
-        this.decodingProblem = null;
-    }
-
     /** Returns a record that is in no log, for a service to decode. Its offset, its time and its epochs are -1. */
     public static ReplicaRecord unstored(byte @Nullable [] key, byte @Nullable [] value, List<Header> headers) {
-        return new ReplicaRecord(key, value, headers);
-    }
-
-    public static ReplicaRecord of(RecordBatch batch, LogRecord record) {
-        return new ReplicaRecord(batch, record);
+        return new ReplicaRecord(-1, -1, -1, -1, (short) -1, key, value, headers);
     }
 
     public ReplicaRecord withOutcome(TransactionOutcome outcome) {
@@ -138,15 +123,6 @@ public final class ReplicaRecord {
     /** Returns why the schema registry cannot decode a key or value that should have a schema. */
     public Optional<String> decodingProblem() {
         return Optional.ofNullable(decodingProblem);
-    }
-
-    private static byte @Nullable [] bytes(@Nullable ByteBuf buffer) {
-        if (buffer == null) {
-            return null;
-        }
-        byte[] copy = new byte[buffer.readableBytes()];
-        buffer.getBytes(buffer.readerIndex(), copy);
-        return copy;
     }
 
     public long offset() {

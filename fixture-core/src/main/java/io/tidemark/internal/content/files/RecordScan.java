@@ -2,6 +2,7 @@ package io.tidemark.internal.content.files;
 
 import io.tidemark.broker.record.EndTransactionMarker;
 import io.tidemark.broker.record.RecordBatch;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.util.HashMap;
@@ -33,7 +34,7 @@ public final class RecordScan {
                 TransactionOutcome outcome = batch.isTransactional() ? scan.outcomeOf(batch) : TransactionOutcome.PLAIN;
                 batch.records()
                         .forEach(record ->
-                                take.accept(ReplicaRecord.of(batch, record).withOutcome(outcome)));
+                                take.accept(ReplicaRecords.of(batch, record).withOutcome(outcome)));
             }
         });
     }

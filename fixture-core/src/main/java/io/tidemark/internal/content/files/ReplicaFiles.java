@@ -11,6 +11,7 @@ import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.record.RecordBatches;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.io.IOException;
@@ -216,7 +217,7 @@ public final class ReplicaFiles {
     private static void addRecords(RecordBatch batch, List<ReplicaRecord> records) {
         if (!batch.isControl()) {
             for (LogRecord record : batch.records()) {
-                records.add(ReplicaRecord.of(batch, record));
+                records.add(ReplicaRecords.of(batch, record));
             }
         }
     }

@@ -13,6 +13,7 @@ import io.tidemark.broker.record.RecordBatchBuilder;
 import io.tidemark.broker.record.RetainedBatch;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.internal.content.files.ReplicaFiles;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.state.ReplicaRecord;
 import java.nio.file.Path;
 import java.util.List;
@@ -132,7 +133,7 @@ public final class StoredSecrets {
                 .producer(record.producerId(), record.producerEpoch(), RecordBatch.NO_SEQUENCE)
                 .add(record.timestampMs(), null, null)
                 .build();
-        return ReplicaRecord.of(new RecordBatch(batch, 0), shown).withOutcome(record.transactionOutcome());
+        return ReplicaRecords.of(new RecordBatch(batch, 0), shown).withOutcome(record.transactionOutcome());
     }
 
     private static RecordBatch changed(RecordBatch batch, UnaryOperator<LogRecord> change) {

@@ -5,6 +5,7 @@ import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.record.CompressionType;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,10 +48,10 @@ public record Write(
         try {
             if (batch.isCompressedWith(CompressionType.NONE)) {
                 batch.firstRecords(head.readableBytes())
-                        .forEach(record -> records.add(ReplicaRecord.of(batch, record)));
+                        .forEach(record -> records.add(ReplicaRecords.of(batch, record)));
             } else if (batch.isValid() && !batch.isCompressedWith(CompressionType.ZSTD)) {
                 // With zstd, a head could expand to more than a hundred megabytes.
-                batch.records().forEach(record -> records.add(ReplicaRecord.of(batch, record)));
+                batch.records().forEach(record -> records.add(ReplicaRecords.of(batch, record)));
             }
         } catch (RuntimeException e) {
             // A client may send any bytes. The broker has refused them, and its error tells more.

@@ -5,6 +5,7 @@ import io.tidemark.broker.record.CorruptBatchException;
 import io.tidemark.broker.record.LogRecord;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.state.RecordText;
@@ -59,7 +60,7 @@ public record RecordedSecrets(Secrets secrets, BiFunction<String, ReplicaRecord,
     private static boolean anyRecord(List<RecordBatch> log, Predicate<ReplicaRecord> condition) {
         for (RecordBatch batch : log) {
             for (LogRecord record : batch.isControl() ? List.<LogRecord>of() : batch.records()) {
-                if (condition.test(ReplicaRecord.of(batch, record))) {
+                if (condition.test(ReplicaRecords.of(batch, record))) {
                     return true;
                 }
             }
