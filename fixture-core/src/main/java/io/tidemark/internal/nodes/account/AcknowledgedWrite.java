@@ -1,7 +1,6 @@
-package io.tidemark.requests;
+package io.tidemark.internal.nodes.account;
 
 import io.tidemark.broker.protocol.message.ProduceResponse;
-import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.state.PartitionState;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.List;
  *
  * @param baseOffset the offset of its first record
  */
-@ApiStatus.Experimental
 public record AcknowledgedWrite(PartitionState partition, long baseOffset) {
     /** @param partitions those of the cluster, since newer responses have only the ids of topics */
     public static List<AcknowledgedWrite> in(ProduceResponse response, List<PartitionState> partitions) {
