@@ -2,7 +2,6 @@ package io.tidemark;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.disk.PageCacheAction;
-import io.tidemark.broker.disk.PageResidency;
 import io.tidemark.broker.faults.control.ControlledNode;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeCommand;
@@ -19,6 +18,7 @@ import io.tidemark.broker.protocol.message.DescribeUserScramCredentialsRequest;
 import io.tidemark.broker.protocol.message.DescribeUserScramCredentialsResponse;
 import io.tidemark.broker.time.SystemClock;
 import io.tidemark.broker.types.Metric;
+import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.nodes.backends.BackendNode;

@@ -1,8 +1,8 @@
 package io.tidemark.broker;
 
-import io.tidemark.broker.disk.PageResidency;
 import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.TopicPartition;
 import java.util.Collections;
 import java.util.SortedMap;

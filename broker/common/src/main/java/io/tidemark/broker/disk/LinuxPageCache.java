@@ -1,5 +1,6 @@
 package io.tidemark.broker.disk;
 
+import io.tidemark.broker.types.PageResidency;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,5 +1,6 @@
 package io.tidemark.broker.disk;
 
+import io.tidemark.broker.types.PageResidency;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.SortedMap;

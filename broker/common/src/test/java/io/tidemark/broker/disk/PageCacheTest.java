@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.broker.types.PageResidency;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

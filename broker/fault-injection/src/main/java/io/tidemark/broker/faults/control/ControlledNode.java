@@ -1,9 +1,9 @@
 package io.tidemark.broker.faults.control;
 
 import io.tidemark.broker.disk.PageCacheAction;
-import io.tidemark.broker.disk.PageResidency;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.Metric;
+import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TierSnapshot;
 import io.tidemark.broker.types.TopicPartition;

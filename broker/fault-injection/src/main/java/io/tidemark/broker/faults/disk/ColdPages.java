@@ -3,7 +3,7 @@ package io.tidemark.broker.faults.disk;
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.disk.DiskFile;
 import io.tidemark.broker.disk.PageCache;
-import io.tidemark.broker.disk.PageResidency;
+import io.tidemark.broker.types.PageResidency;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;

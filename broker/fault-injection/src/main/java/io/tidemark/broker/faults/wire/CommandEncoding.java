@@ -10,7 +10,6 @@ import static io.tidemark.broker.faults.wire.Encodings.TOPIC_PARTITION;
 import static io.tidemark.broker.faults.wire.Variants.variant;
 
 import io.tidemark.broker.disk.PageCacheAction;
-import io.tidemark.broker.disk.PageResidency;
 import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.faults.control.BrokerCommand.AppendUnverified;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
@@ -55,6 +54,7 @@ import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.InvalidMessageException;
 import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.MessageWriter;
+import io.tidemark.broker.types.PageResidency;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.disk.PageCacheAction;
-import io.tidemark.broker.disk.PageResidency;
 import io.tidemark.broker.disk.RemoteAccess;
 import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.faults.control.BrokerCommand;
@@ -50,6 +49,7 @@ import io.tidemark.broker.protocol.MessageWriter;
 import io.tidemark.broker.protocol.message.HeartbeatRequest;
 import io.tidemark.broker.protocol.message.HeartbeatResponse;
 import io.tidemark.broker.types.Metric;
+import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.ShareDeliveries.InFlight;

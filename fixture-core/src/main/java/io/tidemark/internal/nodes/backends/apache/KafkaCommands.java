@@ -2,7 +2,6 @@ package io.tidemark.internal.nodes.backends.apache;
 
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.disk.PageCacheAction;
-import io.tidemark.broker.disk.PageResidency;
 import io.tidemark.broker.faults.control.ControlledNode;
 import io.tidemark.broker.faults.control.FaultCommand.HealDisk;
 import io.tidemark.broker.faults.control.FaultCommand.InjectDiskFault;
@@ -15,6 +14,7 @@ import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.message.BrokerHeartbeatRequest;
 import io.tidemark.broker.types.Metric;
+import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.nodes.backends.proxy.NodeProxy;

@@ -1,7 +1,6 @@
 package io.tidemark.internal.nodes.backends.existing;
 
 import io.tidemark.broker.disk.PageCacheAction;
-import io.tidemark.broker.disk.PageResidency;
 import io.tidemark.broker.faults.control.ControlledNode;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeCommand;
@@ -9,6 +8,7 @@ import io.tidemark.broker.faults.control.NodeFaults;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.Metric;
+import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TopicPartition;

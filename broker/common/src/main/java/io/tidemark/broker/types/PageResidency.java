@@ -1,4 +1,4 @@
-package io.tidemark.broker.disk;
+package io.tidemark.broker.types;
 
 /**
  * The part of one or more files that is in the page cache.
@@ -6,6 +6,7 @@ package io.tidemark.broker.disk;
  * @param residentPages the number of pages in memory
  * @param pages the total number of pages; a partial last page counts as one
  */
+@ApiStatus.Stable
 public record PageResidency(long residentPages, long pages) {
     public static final PageResidency EMPTY = new PageResidency(0, 0);
 
