@@ -97,7 +97,7 @@ public final class ClusterHabits implements AutoCloseable {
         ClusterHabits begun = new ClusterHabits(cluster, habits, isSpared);
         cluster.attachments.put(ClusterHabits.class, begun);
         for (Habit habit : new TreeSet<>(habits)) {
-            RequestRule all = FixtureRequests.of(cluster).whenDeclared(fault -> begun.faults.put(fault, habit));
+            RequestRule all = ClusterInternals.requests(cluster).whenDeclared(fault -> begun.faults.put(fault, habit));
             begun.rules.addAll(begun.rulesOf(habit, all));
         }
         return begun;

@@ -133,7 +133,7 @@ class TestMistakesIT {
     void anErrorOfTheFixturesOwnListenerFailsNoTest() throws Exception {
         AutoCloseable test = begin("sends");
         CompletableFuture<Void> called = new CompletableFuture<>();
-        try (RequestObserver observer = FixtureRequests.of(cluster)
+        try (RequestObserver observer = ClusterInternals.requests(cluster)
                 .on("PRODUCE")
                 .observe(message -> {
                     called.complete(null);

@@ -2,7 +2,7 @@ package io.tidemark.internal.habits.effects;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.FixtureRequests;
+import io.tidemark.ClusterInternals;
 import io.tidemark.HabitControl;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.message.OffsetCommitRequest;
@@ -42,7 +42,7 @@ final class LostCommit implements AutoCloseable {
         this.partition = partition;
         this.offset = offset;
         this.committedOffset = group().committed().getOrDefault(partition.name(), offset + 1);
-        this.commits = FixtureRequests.of(cluster)
+        this.commits = ClusterInternals.requests(cluster)
                 .on(ApiKey.OFFSET_COMMIT)
                 .group(groupId)
                 .intercept(this::hold);

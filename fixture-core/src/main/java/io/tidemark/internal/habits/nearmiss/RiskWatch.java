@@ -3,7 +3,7 @@ package io.tidemark.internal.habits.nearmiss;
 import io.netty.buffer.Unpooled;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.FixtureRequests;
+import io.tidemark.ClusterInternals;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.Records;
 import io.tidemark.broker.protocol.message.FetchResponse;
@@ -68,9 +68,9 @@ public abstract class RiskWatch implements AutoCloseable {
     final RiskWatch begin(@Nullable Trial second) {
         trial = second;
         if (second != null) {
-            observer = FixtureRequests.of(cluster).on(apis).intercept(this::onMessage);
+            observer = ClusterInternals.requests(cluster).on(apis).intercept(this::onMessage);
         } else if (observesWrites()) {
-            observer = FixtureRequests.of(cluster).on(ApiKey.PRODUCE).observe(this::onMessage);
+            observer = ClusterInternals.requests(cluster).on(ApiKey.PRODUCE).observe(this::onMessage);
         }
         return this;
     }

@@ -3,7 +3,7 @@ package io.tidemark.internal.habits.nearmiss;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.tidemark.Cluster;
-import io.tidemark.FixtureRequests;
+import io.tidemark.ClusterInternals;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.message.FetchResponse;
 import io.tidemark.broker.protocol.message.ProduceRequest;
@@ -78,7 +78,7 @@ final class SplitKey extends RiskWatch {
         FirstWrite first = firstWrites.putIfAbsent(key, new FirstWrite(partition, position));
         if (first == null && trial != null && trial.position() == position) {
             withheld = key;
-            healLater(FixtureRequests.of(cluster)
+            healLater(ClusterInternals.requests(cluster)
                     .partition(partition.topic(), partition.partition())
                     .withholdRecords());
         } else if (first != null && found == null && !first.partition().equals(partition)) {

@@ -2,8 +2,8 @@ package io.tidemark.internal.habits.nearmiss;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
+import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterNode;
-import io.tidemark.FixtureRequests;
 import io.tidemark.PartitionHandle;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.message.ProduceRequest;
@@ -64,7 +64,7 @@ final class UnreplicatedWrite extends RiskWatch {
                     .orElse(null);
             clientId = message.clientId();
             if (partition != null && trial != null) {
-                healLater(FixtureRequests.of(cluster)
+                healLater(ClusterInternals.requests(cluster)
                         .fromNodes()
                         .toBroker(message.nodeId())
                         .partition(written.topic(), written.partition())

@@ -1,7 +1,7 @@
 package io.tidemark.spring.internal;
 
 import io.tidemark.Cluster;
-import io.tidemark.ClusterStores;
+import io.tidemark.ClusterInternals;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -113,7 +113,7 @@ final class StoreProperties {
         String inKafka = "ssl." + kind + "store.";
         if (!isSet(location)
                 || !cluster.clientConfig().containsKey(inKafka + "type")
-                || !(keepsPemFiles() || ClusterStores.useFiles(cluster))
+                || !(keepsPemFiles() || ClusterInternals.running(cluster).useStoreFiles())
                 || isSetByTest(location)) {
             return;
         }

@@ -1,0 +1,53 @@
+package io.tidemark;
+
+import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.lifecycle.RunningCluster;
+import io.tidemark.internal.nodes.node.Node;
+import io.tidemark.requests.RequestRule;
+import io.tidemark.settings.Habit;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * Gives Tidemark's other packages the parts of a {@link Cluster} that users do not see. Thread-safe.
+ *
+ * <pre>{@code
+ * List<JournalEntry> log = ClusterInternals.running(cluster).control().journal().lines();
+ * }</pre>
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
+public final class ClusterInternals {
+    private ClusterInternals() {}
+
+    public static RunningCluster running(Cluster cluster) {
+        return cluster.running();
+    }
+
+    public static ClusterNode handleOf(Cluster cluster, Node node) {
+        return cluster.handleOf(node);
+    }
+
+    /** Returns the one object of a type that a cluster has. It outlasts resets. */
+    public static <T> T attached(Cluster cluster, Class<T> type, Supplier<T> first) {
+        return type.cast(cluster.attachments.computeIfAbsent(type, unused -> first.get()));
+    }
+
+    /** Starts a rule for requests that the fixture itself declares. Unlike those of {@link Cluster#requests()}, it never fails a test. */
+    public static RequestRule requests(Cluster cluster) {
+        return cluster.ruleFor(() -> mistake -> {});
+    }
+
+    /**
+     * Gives a cluster some habits, as {@link ClusterHabits#on(Cluster, Set)} does.
+     *
+     * @param isSpared tells the ids of the clients that get no record again
+     */
+    public static ClusterHabits habits(Cluster cluster, Set<Habit> habits, Predicate<String> isSpared) {
+        return ClusterHabits.on(cluster, habits, isSpared);
+    }
+}
