@@ -215,10 +215,6 @@ public final class ClusterNode {
         node.killSilently(cluster.sessionKeeperFor(node));
     }
 
-    void releaseSession() {
-        node.releaseSession();
-    }
-
     /**
      * Simulates a power loss: the node stops at once, and part of the data that it has not forced to disk is lost from
      * its files. On return its port refuses connections. A restart recovers from the remaining data. The controllers

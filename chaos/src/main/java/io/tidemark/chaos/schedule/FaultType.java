@@ -1,6 +1,6 @@
 package io.tidemark.chaos.schedule;
 
-import io.tidemark.SilentKills;
+import io.tidemark.ClusterInternals;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Chaos;
@@ -30,7 +30,12 @@ public enum FaultType {
             false,
             context -> {
                 context.chaos().killSilently(context.number(0));
-                SilentKills.noticeSoon(context.cluster().node(context.number(0)));
+                // Many brokers are killed, so the session ends after the fixture's short timeout, not after Kafka's 9
+                // s.
+                ClusterInternals.running(context.cluster())
+                        .nodes()
+                        .node(context.number(0))
+                        .releaseSession();
             },
             ArgumentType.NODE),
     /** Shuts a node down cleanly. */

@@ -3,7 +3,7 @@ package io.tidemark.chaos.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import io.tidemark.SilentKills;
+import io.tidemark.ClusterInternals;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.model.Model.Kind;
 import io.tidemark.chaos.model.Trial.ChaosCall;
@@ -22,7 +22,7 @@ final class NodeCalls {
             int way = trial.below(8);
             if (way == 0) {
                 trial.chaos("killSilently(" + id + ")", chaos -> chaos.killSilently(id));
-                SilentKills.noticeSoon(trial.cluster.node(id));
+                ClusterInternals.running(trial.cluster).nodes().node(id).releaseSession();
                 down(trial, id, NodeState.KILLED);
                 trial.model.isDisturbed = true;
             } else if (way <= 3) {

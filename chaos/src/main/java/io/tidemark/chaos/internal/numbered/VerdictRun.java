@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.numbered;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterSecrets;
-import io.tidemark.SilentKills;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.chaos.internal.engine.instances.Instances;
 import io.tidemark.chaos.internal.engine.instances.LoggedExceptions;
@@ -235,7 +235,8 @@ public final class VerdictRun implements AutoCloseable {
         isNoticedLate = !isNoticedLate;
         if (isNoticedLate) {
             cluster.broker(brokerId).killSilently();
-            SilentKills.noticeSoon(cluster.broker(brokerId));
+            // Many brokers are killed, so the session ends after the fixture's short timeout, not after Kafka's 9 s.
+            ClusterInternals.running(cluster).nodes().broker(brokerId).releaseSession();
         } else {
             cluster.broker(brokerId).kill();
         }
