@@ -4,7 +4,6 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterLinks;
 import io.tidemark.ClusterNode;
 import io.tidemark.ClusterService;
-import io.tidemark.FaultSet;
 import io.tidemark.FaultTarget;
 import io.tidemark.FaultTargets;
 import io.tidemark.LinkFault;

@@ -1,7 +1,7 @@
 package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
-import io.tidemark.FaultSet;
+import io.tidemark.ClusterInternals;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.DeclaredFault;
 import io.tidemark.chaos.schedule.FaultText;
@@ -77,7 +77,9 @@ final class InjectedFaults {
     /** @throws IllegalStateException if a transaction cannot be aborted now; or after the heal, if the fault had to be triggered and was not */
     synchronized FaultJson heal(int id) {
         Injected fault = find(id);
-        if (fault.ended() == null && fault.text().isTransaction() && !FaultSet.canAbortNow(cluster)) {
+        if (fault.ended() == null
+                && fault.text().isTransaction()
+                && !ClusterInternals.running(cluster).healing().isUndisturbed()) {
             throw new IllegalStateException("Cannot abort the transaction of fault " + id
                     + " while a node is down or has another fault. Heal that first, or POST /heal");
         }
