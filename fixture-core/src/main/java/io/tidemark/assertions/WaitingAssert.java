@@ -1,12 +1,12 @@
 package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
-import io.tidemark.UnusedWaits;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.explain.causes.FailedAssertions;
+import io.tidemark.internal.modules.UnusedWaits;
 import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.state.RecordText;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package io.tidemark.connect;
 
-import io.tidemark.UnusedWaits;
 import io.tidemark.assertions.RepeatingAssert;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.connect.ConnectorState.State;
+import io.tidemark.internal.modules.UnusedWaits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

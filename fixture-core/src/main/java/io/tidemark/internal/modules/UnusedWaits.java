@@ -1,6 +1,7 @@
-package io.tidemark;
+package io.tidemark.internal.modules;
 
-import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.Cluster;
+import io.tidemark.TestMistakes;
 import io.tidemark.internal.support.failures.Mistake;
 import java.util.Optional;
 
@@ -11,12 +12,7 @@ import java.util.Optional;
  * <pre>{@code
  * Runnable onUse = UnusedWaits.note(cluster, "eventually()", WaitingAssert.class);
  * }</pre>
- *
- * @hidden
  */
-@ApiStatus.Internal
-@org.jetbrains.annotations.ApiStatus.Internal
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class UnusedWaits {
     private UnusedWaits() {}
 
