@@ -1,8 +1,9 @@
 package io.tidemark;
 
-import io.tidemark.FaultTarget.Need;
+import io.tidemark.internal.nodes.faults.FaultTarget.Need;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.internal.nodes.faults.FaultTarget;
 import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.support.failures.Mistake;
 import io.tidemark.requests.RequestFault;
@@ -269,7 +270,7 @@ public final class FaultTargets {
     }
 
     private FaultTarget watch(BooleanSupplier hasActed, List<Need> unmet) {
-        FaultTarget target = new FaultTarget(cluster, hasActed, unmet);
+        FaultTarget target = new FaultTarget(cluster::isClosed, hasActed, unmet);
         if (target.isOpen()) {
             watched.add(target);
             // An injected Chaos asks only after its cluster is closed, so this takes the last look for it.

@@ -1,10 +1,10 @@
 package io.tidemark.chaos;
 
 import io.tidemark.ClusterService;
-import io.tidemark.FaultTarget;
 import io.tidemark.LinkFault;
 import io.tidemark.ServiceFault;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.nodes.faults.FaultTarget;
 import io.tidemark.requests.AffectedRequest;
 import io.tidemark.requests.RequestFault;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
-package io.tidemark;
+package io.tidemark.internal.nodes.faults;
 
-import io.tidemark.broker.types.ApiStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,14 +13,9 @@ import java.util.function.Supplier;
  * <pre>{@code
  * FaultTargets.of(cluster).takeOver(stall).flatMap(FaultTarget::lack); // broker [1] follows none of ...
  * }</pre>
- *
- * @hidden
  */
-@ApiStatus.Internal
-@org.jetbrains.annotations.ApiStatus.Internal
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class FaultTarget {
-    private final Cluster cluster;
+    private final BooleanSupplier isClusterClosed;
     private final BooleanSupplier hasActed;
     private final List<Need> unmet = new ArrayList<>();
     private boolean isSettled;
@@ -30,11 +24,11 @@ public final class FaultTarget {
      * @param lack says what was missing when the fault was declared, and what to do
      * @param isMet reads the cluster
      */
-    record Need(String lack, BooleanSupplier isMet) {}
+    public record Need(String lack, BooleanSupplier isMet) {}
 
     /** @param hasActed is also asked when the cluster is closed */
-    FaultTarget(Cluster cluster, BooleanSupplier hasActed, List<Need> unmet) {
-        this.cluster = cluster;
+    public FaultTarget(BooleanSupplier isClusterClosed, BooleanSupplier hasActed, List<Need> unmet) {
+        this.isClusterClosed = isClusterClosed;
         this.hasActed = hasActed;
         this.unmet.addAll(unmet);
     }
@@ -44,7 +38,7 @@ public final class FaultTarget {
         if (!unmet.isEmpty() && hasActed.getAsBoolean()) {
             unmet.clear();
         }
-        if (!isSettled && !cluster.isClosed()) {
+        if (!isSettled && !isClusterClosed.getAsBoolean()) {
             unmet.removeIf(need -> orIfUnknown(need.isMet()::getAsBoolean, true));
         }
         return unmet.stream().map(Need::lack).findFirst();
@@ -55,12 +49,12 @@ public final class FaultTarget {
         isSettled = isSettled || lack().isPresent();
     }
 
-    synchronized boolean isOpen() {
+    public synchronized boolean isOpen() {
         return !isSettled && !unmet.isEmpty();
     }
 
     /** Reads the cluster, whose faults may prevent that. What cannot be seen is no mistake of the test. */
-    static <T> T orIfUnknown(Supplier<T> read, T otherwise) {
+    public static <T> T orIfUnknown(Supplier<T> read, T otherwise) {
         try {
             return read.get();
         } catch (RuntimeException unknown) {
