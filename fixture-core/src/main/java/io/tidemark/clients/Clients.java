@@ -1,6 +1,7 @@
 package io.tidemark.clients;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.clients.ProducerBuffer;
 import io.tidemark.internal.clients.UnsecuredTokens;
 import io.tidemark.internal.support.failures.Closing;
 import java.time.Duration;

@@ -1,6 +1,7 @@
 package io.tidemark.clients;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.clients.SendBuffer;
 import io.tidemark.state.ReplicaRecord;
 import java.util.List;
 import java.util.Map;
@@ -65,9 +66,6 @@ public final class LocalClients {
             Class<?> type,
             BiPredicate<String, ReplicaRecord> mayHaveWritten,
             Predicate<String> hasWrittenTo) {}
-
-    /** A producer holds a record from {@code send} until the broker has acknowledged it, or the send has failed. */
-    public record SendBuffer(String clientId, boolean holdsRecords) {}
 
     /** A consumer of the fixture, and the thread that has polled it last. */
     static final class Polled {

@@ -1,6 +1,6 @@
 package io.tidemark.internal.observe.quiet;
 
-import io.tidemark.clients.LocalClients.SendBuffer;
+import io.tidemark.internal.clients.SendBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

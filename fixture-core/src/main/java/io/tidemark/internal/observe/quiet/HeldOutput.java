@@ -1,6 +1,6 @@
 package io.tidemark.internal.observe.quiet;
 
-import io.tidemark.clients.LocalClients.SendBuffer;
+import io.tidemark.internal.clients.SendBuffer;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.internal.nodes.account.When;

@@ -5,7 +5,7 @@ import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.clients.LocalClients;
-import io.tidemark.clients.LocalClients.SendBuffer;
+import io.tidemark.internal.clients.SendBuffer;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.internal.nodes.account.Commit;

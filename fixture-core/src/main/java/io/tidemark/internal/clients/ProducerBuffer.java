@@ -1,7 +1,5 @@
-package io.tidemark.clients;
+package io.tidemark.internal.clients;
 
-import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.clients.LocalClients.SendBuffer;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -13,12 +11,7 @@ import org.apache.kafka.clients.producer.Producer;
  * <pre>{@code
  * boolean isSending = new ProducerBuffer(producer).get().holdsRecords();
  * }</pre>
- *
- * @hidden
  */
-@ApiStatus.Internal
-@org.jetbrains.annotations.ApiStatus.Internal
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ProducerBuffer implements Supplier<SendBuffer> {
     private final Producer<?, ?> producer;
 
