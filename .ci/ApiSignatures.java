@@ -41,6 +41,9 @@ import org.objectweb.asm.ClassWriter;
 final class ApiSignatures {
     private static final String IS_LISTED = "listed as API";
     private static final String INTERNAL = "io.tidemark.broker.types.ApiStatus$Internal";
+    /** The types that change with Kafka's specs. They are not stored, but the members that name them are. */
+    private static final String PROTOCOL = "io\\.tidemark\\.broker\\.protocol\\.(ApiMessage|message\\..*)";
+
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (?:packages|single types) \\|(.*)");
     private static final Pattern NAME = Pattern.compile("`(.+?)`");
     private static final Pattern TYPE = Pattern.compile("L(io/tidemark/[\\w/$]+)");
@@ -98,7 +101,8 @@ final class ApiSignatures {
     private static boolean isPromised(String descriptor, List<AttributeInfo> attributes, Set<String> api) {
         return attributes.stream().noneMatch(DeprecatedAttribute.class::isInstance)
                 && namedBy(descriptor, attributes).stream()
-                        .allMatch(name -> api.contains(name) || !name.startsWith("io.tidemark."));
+                        .allMatch(name ->
+                                api.contains(name) || name.matches(PROTOCOL) || !name.startsWith("io.tidemark."));
     }
 
     /** The time is fixed, so that a release always gives the same file. */

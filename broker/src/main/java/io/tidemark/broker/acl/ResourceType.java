@@ -1,9 +1,10 @@
 package io.tidemark.broker.acl;
 
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.types.ApiStatus;
 
 /** The type of a resource that ACLs protect, with Kafka's codes. */
-@org.jetbrains.annotations.ApiStatus.Internal
+@ApiStatus.Stable
 public enum ResourceType {
     UNKNOWN(0, ErrorCode.CLUSTER_AUTHORIZATION_FAILED),
     /** In filters only: any type. */

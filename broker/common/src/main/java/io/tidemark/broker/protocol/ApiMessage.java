@@ -1,7 +1,12 @@
 package io.tidemark.broker.protocol;
 
-/** A generated message: a request, a response, a header, or a record of one of Kafka's internal logs. */
-@org.jetbrains.annotations.ApiStatus.Internal
+import io.tidemark.broker.types.ApiStatus;
+
+/**
+ * A generated message: a request, a response, a header, or a record of one of Kafka's internal logs. Its fields are those of Kafka's
+ * specs, and change with them.
+ */
+@ApiStatus.Experimental
 public interface ApiMessage {
     /**
      * Returns the API key of a request or response, the type id of a metadata or coordinator record, or -1 for other
@@ -18,6 +23,7 @@ public interface ApiMessage {
      *
      * @throws InvalidMessageException if the bytes are malformed, or the version is not supported
      */
+    @org.jetbrains.annotations.ApiStatus.Internal
     void read(MessageReader in, short version);
 
     /**
@@ -26,6 +32,7 @@ public interface ApiMessage {
      * @throws InvalidMessageException if the version is not supported, or if it does not have a field that is neither
      *     ignorable nor at its default
      */
+    @org.jetbrains.annotations.ApiStatus.Internal
     void write(MessageWriter out, short version);
 
     /**
@@ -34,5 +41,6 @@ public interface ApiMessage {
      *
      * @param version the version that the message was read in, or that it can be written in
      */
+    @org.jetbrains.annotations.ApiStatus.Internal
     default void visitEntities(EntityVisitor visitor, short version) {}
 }

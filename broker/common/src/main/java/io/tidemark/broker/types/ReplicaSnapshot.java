@@ -22,7 +22,7 @@ import java.util.TreeMap;
  *     fetch; empty on a follower
  * @param recoveryPoint all records below this offset are flushed; {@link #UNKNOWN_RECOVERY_POINT} if the node does not report it
  */
-@org.jetbrains.annotations.ApiStatus.Internal
+@ApiStatus.Experimental
 public record ReplicaSnapshot(
         TopicPartition topicPartition,
         Uuid topicId,

@@ -12,7 +12,7 @@ import java.util.List;
  * @param unfinishedCopies the number of copies that were started, and neither finished nor deleted
  * @param problem the last failure; empty after a success
  */
-@org.jetbrains.annotations.ApiStatus.Internal
+@ApiStatus.Experimental
 public record TierSnapshot(
         boolean isReady,
         long logStartOffset,

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param topic the topic's name
  * @param partition the partition's number, from 0
  */
-@org.jetbrains.annotations.ApiStatus.Internal
+@ApiStatus.Stable
 public record TopicPartition(String topic, int partition) implements Comparable<TopicPartition> {
     // equals and hashCode are written out because those that records generate are slow on first use in a cold JVM.
     @Override

@@ -3,6 +3,7 @@ package io.tidemark.protocol.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.protocol.generator.print.PackagePrinter;
 import java.util.SortedMap;
 import org.junit.jupiter.api.Test;
 
@@ -38,9 +39,12 @@ class GeneratorTest {
     }
 
     @Test
-    void marksThePackageOfAFamilyAsInternal() {
+    void marksEachFamilyAsInternalExceptRequestsAndResponses() {
+        String mark = "@org.jetbrains.annotations.ApiStatus.Internal";
+
+        assertThat(PackagePrinter.print("metadata")).contains(mark);
         assertThat(generated("io/tidemark/broker/protocol/message/package-info.java"))
-                .contains("@org.jetbrains.annotations.ApiStatus.Internal");
+                .doesNotContain(mark);
     }
 
     @Test

@@ -9,16 +9,17 @@ public final class PackagePrinter {
     }
 
     public static String print(String family) {
+        // Users send and observe requests and responses. The records of Kafka's logs are internal.
+        String mark = family.equals("message") ? "" : "@org.jetbrains.annotations.ApiStatus.Internal\n";
         return """
                 /**
                  * Messages generated from Kafka's specs of the family "%s". Messages are mutable; each belongs to one
                  * thread at a time.
                  */
                 @NullMarked
-                @org.jetbrains.annotations.ApiStatus.Internal
-                package %s;
+                %spackage %s;
 
                 import org.jspecify.annotations.NullMarked;
-                """.formatted(family, Names.packageOf(family));
+                """.formatted(family, mark, Names.packageOf(family));
     }
 }
