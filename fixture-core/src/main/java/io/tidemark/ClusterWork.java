@@ -55,7 +55,7 @@ public final class ClusterWork {
     }
 
     private static ExtraWaits extraWaits(Cluster cluster) {
-        return HabitControl.attached(cluster, ExtraWaits.class, ExtraWaits::new);
+        return ClusterInternals.attached(cluster, ExtraWaits.class, ExtraWaits::new);
     }
 
     /** Returns the input of the running test that consumers may still work on. A backend that shows no fetches has none. */

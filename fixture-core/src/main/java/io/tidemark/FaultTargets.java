@@ -1,9 +1,9 @@
 package io.tidemark;
 
-import io.tidemark.internal.nodes.faults.FaultTarget.Need;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.internal.nodes.faults.FaultTarget;
+import io.tidemark.internal.nodes.faults.FaultTarget.Need;
 import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.support.failures.Mistake;
 import io.tidemark.requests.RequestFault;
@@ -68,7 +68,7 @@ public final class FaultTargets {
     }
 
     public static FaultTargets of(Cluster cluster) {
-        return HabitControl.attached(cluster, FaultTargets.class, () -> new FaultTargets(cluster));
+        return ClusterInternals.attached(cluster, FaultTargets.class, () -> new FaultTargets(cluster));
     }
 
     /** Watches a stall of all replication to a broker. */

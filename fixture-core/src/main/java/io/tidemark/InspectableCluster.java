@@ -47,7 +47,7 @@ import java.util.stream.Collectors;
 public abstract sealed class InspectableCluster permits Cluster {
     private final ClusterServices services = new ClusterServices(this);
 
-    /** What other packages keep for as long as the cluster lives; see {@link HabitControl#attached}. */
+    /** What other packages keep for as long as the cluster lives; see {@link ClusterInternals#attached}. */
     final Map<Class<?>, Object> attachments = new ConcurrentHashMap<>();
 
     InspectableCluster() {}

@@ -53,7 +53,7 @@ public final class TestMistakes {
     }
 
     public static TestMistakes of(Cluster cluster) {
-        return HabitControl.attached(cluster, TestMistakes.class, () -> new TestMistakes(cluster));
+        return ClusterInternals.attached(cluster, TestMistakes.class, () -> new TestMistakes(cluster));
     }
 
     /** Notes a certain mistake. */

@@ -22,7 +22,7 @@ final class TestObservers {
     }
 
     static TestObservers of(Cluster cluster) {
-        return HabitControl.attached(cluster, TestObservers.class, () -> new TestObservers(cluster));
+        return ClusterInternals.attached(cluster, TestObservers.class, () -> new TestObservers(cluster));
     }
 
     void onDeclared(DeclaredObserver observer) {

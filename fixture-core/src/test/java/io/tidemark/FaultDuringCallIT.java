@@ -10,6 +10,7 @@ import io.tidemark.broker.protocol.message.CreateTopicsResponse;
 import io.tidemark.broker.protocol.message.ListPartitionReassignmentsRequest;
 import io.tidemark.broker.quota.QuotaKey;
 import io.tidemark.internal.content.security.ServedCertificate;
+import io.tidemark.internal.habits.effects.LogAccess;
 import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.security.Security;
@@ -338,7 +339,7 @@ class FaultDuringCallIT {
             assertThat(group.members()).isEmpty();
 
             PartitionState orders = cluster.partition("orders", 0).snapshot();
-            killCoordinatorDuring(cluster, () -> assertThat(HabitControl.commit(cluster, group, null, orders, 0))
+            killCoordinatorDuring(cluster, () -> assertThat(LogAccess.commit(cluster, group, null, orders, 0))
                     .isTrue());
         }
     }

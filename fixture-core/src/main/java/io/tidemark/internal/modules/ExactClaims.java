@@ -1,7 +1,7 @@
 package io.tidemark.internal.modules;
 
 import io.tidemark.Cluster;
-import io.tidemark.HabitControl;
+import io.tidemark.ClusterInternals;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ public final class ExactClaims {
     private ExactClaims() {}
 
     public static ExactClaims of(Cluster cluster) {
-        return HabitControl.attached(cluster, ExactClaims.class, ExactClaims::new);
+        return ClusterInternals.attached(cluster, ExactClaims.class, ExactClaims::new);
     }
 
     /** Sets the only listener, or removes it with null. It runs in the thread of the assertion, and may wait or throw. */

@@ -1,7 +1,7 @@
 package io.tidemark.internal.modules;
 
 import io.tidemark.Cluster;
-import io.tidemark.HabitControl;
+import io.tidemark.ClusterInternals;
 import io.tidemark.state.ReplicaRecord;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,7 @@ public final class RegistryAccess {
     }
 
     public static RegistryAccess of(Cluster cluster) {
-        return HabitControl.attached(cluster, RegistryAccess.class, RegistryAccess::new);
+        return ClusterInternals.attached(cluster, RegistryAccess.class, RegistryAccess::new);
     }
 
     public void offer(Registry started) {

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.replay;
 
 import io.tidemark.Cluster;
-import io.tidemark.HabitControl;
+import io.tidemark.ClusterInternals;
 import io.tidemark.chaos.internal.engine.instances.WatchedInstance;
 import io.tidemark.chaos.internal.stores.SavedStores;
 import io.tidemark.chaos.internal.time.SystemTime;
@@ -18,7 +18,7 @@ public final class StartedApplications {
     private StartedApplications() {}
 
     public static StartedApplications of(Cluster cluster) {
-        return HabitControl.attached(cluster, StartedApplications.class, StartedApplications::new);
+        return ClusterInternals.attached(cluster, StartedApplications.class, StartedApplications::new);
     }
 
     public void add(ReplayedApplication application) {

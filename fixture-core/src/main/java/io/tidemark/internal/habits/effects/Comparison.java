@@ -2,7 +2,6 @@ package io.tidemark.internal.habits.effects;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.HabitControl;
 import io.tidemark.internal.habits.effects.Judgement.Finding;
 import io.tidemark.internal.habits.effects.Judgement.Kind;
 import io.tidemark.internal.nodes.account.Account;
@@ -204,7 +203,7 @@ final class Comparison {
                 Kind.DUPLICATE,
                 placeOf(topic),
                 "wrote " + (records == 1 ? "another record" : records + " more records") + " to " + topic,
-                HabitControl.isCompacted(cluster, writes.get(0).brokerId(), topic)
+                LogAccess.isCompacted(cluster, writes.get(0).brokerId(), topic)
                         ? "the topic is compacted"
                         : Names.doubtAbout(topic));
     }

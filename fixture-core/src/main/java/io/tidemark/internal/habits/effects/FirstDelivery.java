@@ -2,7 +2,6 @@ package io.tidemark.internal.habits.effects;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.HabitControl;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.habits.effects.Answer.Difference;
 import io.tidemark.internal.nodes.account.Account;
@@ -82,7 +81,7 @@ final class FirstDelivery {
 
     private static long offsetBefore(Cluster cluster, TopicPartition partition, long offset) {
         AtomicLong previous = new AtomicLong(-1);
-        HabitControl.forEachRecord(cluster, partition, record -> {
+        LogAccess.forEachRecord(cluster, partition, record -> {
             if (record.offset() < offset) {
                 previous.set(record.offset());
             }
@@ -143,7 +142,7 @@ final class FirstDelivery {
         writes.stream()
                 .filter(Write::isAcknowledged)
                 .collect(Collectors.groupingBy(Write::partition))
-                .forEach((partition, ofPartition) -> HabitControl.forEachRecord(cluster, partition, record -> {
+                .forEach((partition, ofPartition) -> LogAccess.forEachRecord(cluster, partition, record -> {
                     if (ofPartition.stream().anyMatch(write -> write.covers(record.offset()))) {
                         take.accept(record);
                     }

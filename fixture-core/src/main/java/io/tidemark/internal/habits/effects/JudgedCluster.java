@@ -1,7 +1,7 @@
 package io.tidemark.internal.habits.effects;
 
 import io.tidemark.Cluster;
-import io.tidemark.HabitControl;
+import io.tidemark.ClusterInternals;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,6 +18,6 @@ final class JudgedCluster {
     volatile Application application = new Application() {};
 
     static JudgedCluster of(Cluster cluster) {
-        return HabitControl.attached(cluster, JudgedCluster.class, JudgedCluster::new);
+        return ClusterInternals.attached(cluster, JudgedCluster.class, JudgedCluster::new);
     }
 }

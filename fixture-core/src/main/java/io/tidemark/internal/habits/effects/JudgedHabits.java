@@ -3,7 +3,7 @@ package io.tidemark.internal.habits.effects;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterHabits;
-import io.tidemark.HabitControl;
+import io.tidemark.ClusterInternals;
 import io.tidemark.internal.habits.effects.Application.Role;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.settings.Habit;
@@ -31,7 +31,8 @@ public final class JudgedHabits implements AutoCloseable {
         this.subjects = Subjects.of(cluster);
         this.start = ClusterAccount.now(cluster);
         this.redeliveries = chosen.contains(Habit.REDELIVERY) ? new Redeliveries(cluster, start, judgement) : null;
-        this.habits = HabitControl.on(cluster, chosen, clientId -> judged.application.roleOf(clientId) == Role.TEST);
+        this.habits =
+                ClusterInternals.habits(cluster, chosen, clientId -> judged.application.roleOf(clientId) == Role.TEST);
         judged.runningTests.incrementAndGet();
         judged.begunTests.incrementAndGet();
     }

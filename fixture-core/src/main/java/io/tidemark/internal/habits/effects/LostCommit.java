@@ -3,7 +3,6 @@ package io.tidemark.internal.habits.effects;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterInternals;
-import io.tidemark.HabitControl;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.message.OffsetCommitRequest;
 import io.tidemark.errors.ClusterException;
@@ -97,7 +96,7 @@ final class LostCommit implements AutoCloseable {
     private boolean tryToRestartAt(long wanted) {
         GroupState group = group();
         Member owner = ownerIn(group).orElse(null);
-        if (!HabitControl.commit(cluster, group, owner, partition, wanted)) {
+        if (!LogAccess.commit(cluster, group, owner, partition, wanted)) {
             return false;
         }
         if (owner != null) {

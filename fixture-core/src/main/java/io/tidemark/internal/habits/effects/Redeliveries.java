@@ -2,7 +2,6 @@ package io.tidemark.internal.habits.effects;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.HabitControl;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.habits.effects.Application.Role;
@@ -118,7 +117,7 @@ final class Redeliveries {
 
     private long lastOffsetOf(Delivery delivery) {
         return isReadable(delivery)
-                ? HabitControl.lastRecord(cluster, delivery.partition())
+                ? LogAccess.lastRecord(cluster, delivery.partition())
                         .map(ReplicaRecord::offset)
                         .orElse(-1L)
                 : Long.MAX_VALUE;
@@ -238,7 +237,7 @@ final class Redeliveries {
     /** Returns the last record of the partition, once a member of the group has committed it without a transaction. */
     private Optional<ReplicaRecord> awaitCommit(Delivery delivery) {
         String name = delivery.partition().toString();
-        return HabitControl.lastRecord(cluster, delivery.partition())
+        return LogAccess.lastRecord(cluster, delivery.partition())
                 .filter(record -> await(COMMIT_MS, () -> cluster.group(delivery.groupId())
                                 .snapshotIfPresent()
                                 .filter(group -> group.assigned().contains(name)

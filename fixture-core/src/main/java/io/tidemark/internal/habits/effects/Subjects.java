@@ -1,7 +1,7 @@
 package io.tidemark.internal.habits.effects;
 
 import io.tidemark.Cluster;
-import io.tidemark.HabitControl;
+import io.tidemark.ClusterInternals;
 import io.tidemark.internal.habits.effects.Application.Role;
 import io.tidemark.internal.support.names.FixtureClients;
 import java.util.regex.Pattern;
@@ -25,7 +25,7 @@ public final class Subjects {
     /** The first call for a cluster begins to note where clients are created, so it should come before they are. */
     public static Subjects of(Cluster cluster) {
         JudgedCluster shared = JudgedCluster.of(cluster);
-        return HabitControl.attached(cluster, Subjects.class, () -> new Subjects(cluster, shared));
+        return ClusterInternals.attached(cluster, Subjects.class, () -> new Subjects(cluster, shared));
     }
 
     /** Returns for example {@code The listener shop.Billing.onOrder}. */

@@ -9,8 +9,8 @@ import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterWork;
-import io.tidemark.HabitControl;
 import io.tidemark.RunningTests;
 import io.tidemark.internal.observe.quiet.Obstacle.Kind;
 import io.tidemark.internal.observe.quiet.Obstacle.Weight;
@@ -170,7 +170,7 @@ class UnrelatedWorkIT {
             Consumer<String, String> mailer = shop.consumer("mailer");
             mailer.subscribe(List.of("bills", "refunds"));
             assertThat(mailer.poll(LONG)).hasSize(1);
-            ExtraWaits waits = HabitControl.attached(shop.cluster, ExtraWaits.class, ExtraWaits::new);
+            ExtraWaits waits = ClusterInternals.attached(shop.cluster, ExtraWaits.class, ExtraWaits::new);
 
             CompletableFuture<?> first =
                     CompletableFuture.runAsync(() -> shop.bills().hasRecords(1));
