@@ -15,19 +15,12 @@
   <properties>
     <module.name>io.tidemark.connect</module.name>
     <release.skip>false</release.skip>
-    <!-- The jar of an earlier build may have the private libraries already. -->
-    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
 
   <dependencies>
     <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-chaos</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-databind</artifactId>
-      <version>${jackson.version}</version>
     </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
@@ -65,29 +58,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>private-libraries</id>
-            <phase>${relocation.phase}</phase>
-            <configuration>
-              <artifactSet>
-                <includes>
-                  <include>com.fasterxml.jackson.core:*</include>
-                </includes>
-              </artifactSet>
-              <relocations>
-                <relocation>
-                  <pattern>com.fasterxml.jackson</pattern>
-                  <shadedPattern>${module.name}.shaded.jackson</shadedPattern>
-                </relocation>
-              </relocations>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>

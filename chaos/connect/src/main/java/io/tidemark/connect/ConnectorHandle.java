@@ -97,7 +97,7 @@ public final class ConnectorHandle {
 
     /** Returns the committed offsets, one for each partition. */
     public List<ConnectorOffset> offsets() {
-        return Rest.elements(workers.call("GET", path + "/offsets", "").path("offsets"))
+        return workers.call("GET", path + "/offsets", "").path("offsets").elements().stream()
                 .map(entry ->
                         new ConnectorOffset(Rest.toMap(entry.path("partition")), Rest.toMap(entry.path("offset"))))
                 .toList();
@@ -105,7 +105,7 @@ public final class ConnectorHandle {
 
     /** Sets offsets of a stopped connector. Waits until the old tasks of a sink connector have left their group. */
     public ConnectorHandle alterOffsets(ConnectorOffset... offsets) {
-        workers.call("PATCH", path + "/offsets", Rest.toJson(Map.of("offsets", List.of(offsets))));
+        workers.call("PATCH", path + "/offsets", Rest.bodyOf(offsets));
         return this;
     }
 

@@ -1,6 +1,6 @@
 package io.tidemark.connect;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.broker.types.ApiStatus;
 import java.util.Collections;
 import java.util.List;
@@ -56,17 +56,17 @@ public record ConnectorState(String name, Status connector, SortedMap<Integer, S
         tasks = Collections.unmodifiableSortedMap(new TreeMap<>(tasks));
     }
 
-    static ConnectorState of(JsonNode json, ToIntFunction<String> workerNumber) {
+    static ConnectorState of(JsonValue json, ToIntFunction<String> workerNumber) {
         SortedMap<Integer, Status> tasks = new TreeMap<>();
-        json.path("tasks").forEach(task -> tasks.put(task.path("id").asInt(), status(task, workerNumber)));
-        return new ConnectorState(json.path("name").asText(), status(json.path("connector"), workerNumber), tasks);
+        json.path("tasks").elements().forEach(task -> tasks.put(task.path("id").intOr(0), status(task, workerNumber)));
+        return new ConnectorState(json.path("name").text(), status(json.path("connector"), workerNumber), tasks);
     }
 
-    private static Status status(JsonNode json, ToIntFunction<String> workerNumber) {
+    private static Status status(JsonValue json, ToIntFunction<String> workerNumber) {
         return new Status(
-                State.valueOf(json.path("state").asText()),
-                workerNumber.applyAsInt(json.path("worker_id").asText()),
-                json.path("trace").asText(""));
+                State.valueOf(json.path("state").text()),
+                workerNumber.applyAsInt(json.path("worker_id").text()),
+                json.path("trace").textOr(""));
     }
 
     /** Returns the stack traces of the connector and the tasks that have failed. */

@@ -1,9 +1,10 @@
 package io.tidemark.connect;
 
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonLiteral;
+import io.tidemark.broker.text.JsonValue.JsonMissing;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.errors.ClusterException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -11,19 +12,20 @@ import java.net.Socket;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.text.ParseException;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to the REST API of a worker, each on a socket of its own. Of the JDK's clients, one cannot send PATCH,
  * and the threads of the other cannot be ended before Java 21.
  */
 final class Rest {
-    private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.USE_LONG_FOR_INTS);
     private static final Pattern HEAD = Pattern.compile("HTTP/1\\.[01] (\\d{3}).*?\r\n\r\n", Pattern.DOTALL);
 
     private Rest() {}
@@ -60,23 +62,47 @@ final class Rest {
     }
 
     static String toJson(Object value) {
-        return JSON.valueToTree(value).toString();
+        return JsonValue.of(value).toString();
     }
 
-    static JsonNode parse(String json) {
+    /** Returns the body that sets these offsets. */
+    static String bodyOf(ConnectorOffset... offsets) {
+        return toJson(Map.of(
+                "offsets",
+                Stream.of(offsets)
+                        .map(one -> Map.of("partition", one.partition(), "offset", one.offset()))
+                        .toList()));
+    }
+
+    /** Returns a missing value for an empty body. */
+    static JsonValue parse(String json) {
         try {
-            return JSON.readTree(json);
-        } catch (IOException e) {
+            return json.isBlank() ? JsonMissing.VALUE : JsonReader.readFirst(json);
+        } catch (ParseException e) {
             throw new ClusterException("Expected JSON from a Connect worker, but got [" + json + "]", e);
         }
     }
 
     /** Returns the fields of an object, with whole numbers as {@code Long}; empty for null. */
-    static Map<String, Object> toMap(JsonNode object) {
-        return object.isObject() ? JSON.convertValue(object, new TypeReference<Map<String, Object>>() {}) : Map.of();
+    static Map<String, @Nullable Object> toMap(JsonValue json) {
+        Map<String, @Nullable Object> map = new LinkedHashMap<>();
+        if (json instanceof JsonObject object) {
+            object.fields().forEach(field -> map.put(field.getKey(), toPlain(field.getValue())));
+        }
+        return map;
     }
 
-    static Stream<JsonNode> elements(JsonNode container) {
-        return StreamSupport.stream(container.spliterator(), false);
+    private static @Nullable Object toPlain(JsonValue json) {
+        if (json instanceof JsonLiteral number && number.isDecimal()) {
+            return Double.valueOf(number.text());
+        }
+        return switch (json.kind()) {
+            case OBJECT -> toMap(json);
+            case ARRAY -> json.elements().stream().map(Rest::toPlain).toList();
+            case STRING -> json.text();
+            case NUMBER -> Long.valueOf(json.text());
+            case BOOLEAN -> Boolean.valueOf(json.text());
+            case NULL, MISSING -> null;
+        };
     }
 }

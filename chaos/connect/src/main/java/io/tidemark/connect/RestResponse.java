@@ -1,6 +1,6 @@
 package io.tidemark.connect;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.broker.types.ApiStatus;
 
 /**
@@ -27,7 +27,7 @@ public record RestResponse(int status, String body) {
                         && (body.contains("trying to forward REST request") || body.contains("zombie sink tasks")));
     }
 
-    JsonNode json() {
+    JsonValue json() {
         return Rest.parse(body);
     }
 

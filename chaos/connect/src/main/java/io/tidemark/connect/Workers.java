@@ -1,8 +1,8 @@
 package io.tidemark.connect;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.internal.content.secrets.JsonStrings;
 import java.net.URI;
 import java.time.Duration;
@@ -99,16 +99,16 @@ final class Workers {
         RestResponse definitions = Rest.send(url(), "GET", Rest.pathOfPlugin(plugin) + "/config", "", Polling.TIMEOUT);
         // The request that follows reports an unknown class, or a worker that does not answer.
         if (definitions.isSuccess()) {
-            Rest.elements(definitions.json())
-                    .filter(definition -> definition.path("type").asText().equals("PASSWORD"))
-                    .map(definition -> definition.path("name").asText())
+            definitions.json().elements().stream()
+                    .filter(definition -> definition.path("type").text().equals("PASSWORD"))
+                    .map(definition -> definition.path("name").text())
                     .forEach(name ->
                             ClusterSecrets.notePassword(setup.cluster(), name, settings.getOrDefault(name, "")));
         }
     }
 
     /** Sends a request, again after a retriable error, and throws {@link ConnectRequestException} after any other. */
-    JsonNode call(String method, String path, String body) {
+    JsonValue call(String method, String path, String body) {
         RestResponse response = until(Polling.TIMEOUT, () -> send(method, path, body), last -> !last.isRetriable());
         if (!response.isSuccess()) {
             throw new ConnectRequestException(method + " " + path, response);
@@ -128,8 +128,8 @@ final class Workers {
     }
 
     List<String> connectors() {
-        return Rest.elements(call("GET", "/connectors", ""))
-                .map(JsonNode::asText)
+        return call("GET", "/connectors", "").elements().stream()
+                .map(JsonValue::text)
                 .sorted()
                 .toList();
     }
@@ -158,7 +158,7 @@ final class Workers {
                 .map(url -> Rest.send(url, "GET", "/connectors?expand=status", "", EVIDENCE_TIMEOUT))
                 .filter(RestResponse::isSuccess)
                 .stream()
-                .flatMap(response -> Rest.elements(response.json()))
+                .flatMap(response -> response.json().elements().stream())
                 .map(connector -> ConnectorState.of(connector.path("status"), this::numberOf));
     }
 

@@ -3,7 +3,7 @@ package io.tidemark.connect;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.connect.ConnectorState.State;
 import io.tidemark.spi.InjectionPoint;
 import java.lang.reflect.Parameter;
@@ -42,7 +42,7 @@ class ConnectTest {
 
     @Test
     void statusFromAKilledWorkerDoesNotCountAsRunning() {
-        JsonNode status = Rest.parse("""
+        JsonValue status = Rest.parse("""
                 {"name": "ledger", "connector": {"state": "RUNNING", "worker_id": "new"},
                  "tasks": [{"id": 0, "state": "RUNNING", "worker_id": "old"}]}""");
 

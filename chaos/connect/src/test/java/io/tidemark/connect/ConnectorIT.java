@@ -172,8 +172,7 @@ class ConnectorIT {
         ConnectorOffset start = ConnectorOffset.ofSink(topic, 0, 0);
         sink.stop();
 
-        RestResponse refusal = connect.request(
-                "PATCH", Rest.pathOf(topic) + "/offsets", Rest.toJson(Map.of("offsets", List.of(start))));
+        RestResponse refusal = connect.request("PATCH", Rest.pathOf(topic) + "/offsets", Rest.bodyOf(start));
 
         assertThat(refusal.status()).isEqualTo(500);
         assertThat(refusal.body()).contains("zombie sink tasks");

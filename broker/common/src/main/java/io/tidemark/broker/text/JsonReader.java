@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,23 +23,51 @@ public final class JsonReader {
 
     private static final Pattern LITERAL = Pattern.compile("true|false|null|-?(\\d++)(?:\\.\\d++)?(?:[eE][+-]?\\d++)?");
 
-    private final String text;
-    private final boolean isStrict;
-    private int position;
+    private static final Pattern COMMENT = Pattern.compile("//[^\\r\\n]*+|/\\*.*?\\*/", Pattern.DOTALL);
 
-    private JsonReader(String text, boolean isStrict) {
-        this.text = text;
-        this.isStrict = isStrict;
+    /** What a reader can accept beyond RFC 8259. */
+    public enum Leniency {
+        /** The RFC allows them, but readers disagree on the value of such a field. */
+        REPEATED_FIELDS,
+        /** Numbers with leading zeros, and control characters in strings. */
+        LOOSE_VALUES,
+        /** Comments as in Java. */
+        COMMENTS,
+        /** Any text after the value. */
+        TRAILING_TEXT
     }
 
-    /** Reads JSON as RFC 8259 defines it. An object must not have a field twice, because readers disagree on its value. */
-    public static JsonValue read(String text) throws ParseException {
-        return new JsonReader(text, true).whole();
+    private final String text;
+    private final List<Leniency> accepted;
+    private final int maxDepth;
+    private final IntConsumer onToken;
+    private int position;
+
+    private JsonReader(String text, List<Leniency> accepted, int maxDepth, IntConsumer onToken) {
+        this.text = text;
+        this.accepted = accepted;
+        this.maxDepth = maxDepth;
+        this.onToken = onToken;
+    }
+
+    /** Reads JSON as RFC 8259 defines it, without repeated fields. */
+    public static JsonValue read(String text, Leniency... accepted) throws ParseException {
+        return read(text, MAX_DEPTH, depth -> {}, accepted);
+    }
+
+    /**
+     * Reads JSON within the limits of the caller.
+     *
+     * @param onToken gets the number of open objects and arrays at each name, scalar and bracket, and may throw
+     */
+    public static JsonValue read(String text, int maxDepth, IntConsumer onToken, Leniency... accepted)
+            throws ParseException {
+        return new JsonReader(text, List.of(accepted), maxDepth, onToken).whole();
     }
 
     /** Also accepts repeated fields, numbers with leading zeros, and control characters in strings. */
     public static JsonValue readLeniently(String text) throws ParseException {
-        return new JsonReader(text, false).whole();
+        return read(text, Leniency.REPEATED_FIELDS, Leniency.LOOSE_VALUES);
     }
 
     /** Reads leniently. Returns nothing for a text that is not JSON. */
@@ -52,24 +81,28 @@ public final class JsonReader {
 
     /** Reads leniently, and ignores what follows the value. */
     public static JsonValue readFirst(String text) throws ParseException {
-        return new JsonReader(text, false).value(0);
+        return read(text, Leniency.REPEATED_FIELDS, Leniency.LOOSE_VALUES, Leniency.TRAILING_TEXT);
     }
 
     private JsonValue whole() throws ParseException {
         JsonValue value = value(0);
         skipSpace();
-        expect(position == text.length(), "the end of the text");
+        expect(position == text.length() || accepted.contains(Leniency.TRAILING_TEXT), "the end of the text");
         return value;
     }
 
     private JsonValue value(int depth) throws ParseException {
-        expect(depth <= MAX_DEPTH, "at most " + MAX_DEPTH + " levels");
-        if (takes('{')) {
-            return restOfObject(depth);
+        if (depth > maxDepth) {
+            throw malformed("at most " + maxDepth + " levels");
         }
-        if (takes('[')) {
-            return restOfArray(depth);
+        boolean isObject = takes('{');
+        if (isObject || takes('[')) {
+            onToken.accept(depth + 1);
+            JsonValue container = isObject ? restOfObject(depth) : restOfArray(depth);
+            onToken.accept(depth);
+            return container;
         }
+        onToken.accept(depth);
         return takes('"') ? new JsonString(restOfString()) : literal();
     }
 
@@ -80,7 +113,8 @@ public final class JsonReader {
             do {
                 expect(takes('"'), "the name of a field in double quotes");
                 String name = restOfString();
-                if (isStrict && !names.add(name)) {
+                onToken.accept(depth + 1);
+                if (!accepted.contains(Leniency.REPEATED_FIELDS) && !names.add(name)) {
                     throw new ParseException("the field " + new JsonString(name) + " occurs twice", position);
                 }
                 expect(takes(':'), "a colon");
@@ -107,7 +141,10 @@ public final class JsonReader {
         expect(literal.lookingAt(), "a value");
         String digits = literal.group(1);
         expect(
-                !isStrict || digits == null || digits.length() == 1 || digits.charAt(0) != '0',
+                digits == null
+                        || digits.length() == 1
+                        || digits.charAt(0) != '0'
+                        || accepted.contains(Leniency.LOOSE_VALUES),
                 "a number without a leading zero");
         position = literal.end();
         return new JsonLiteral(literal.group());
@@ -116,7 +153,9 @@ public final class JsonReader {
     private String restOfString() throws ParseException {
         StringBuilder value = new StringBuilder();
         for (char sign = next(); sign != '"'; sign = next()) {
-            expect(!isStrict || sign >= ' ', "an escape in place of the control character");
+            expect(
+                    sign >= ' ' || accepted.contains(Leniency.LOOSE_VALUES),
+                    "an escape in place of the control character");
             value.append(sign == '\\' ? escaped() : sign);
         }
         return value.toString();
@@ -151,17 +190,33 @@ public final class JsonReader {
     }
 
     private void skipSpace() {
-        while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
-            position++;
+        do {
+            while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
+                position++;
+            }
+        } while (takesComment());
+    }
+
+    private boolean takesComment() {
+        if (!text.startsWith("/", position) || !accepted.contains(Leniency.COMMENTS)) {
+            return false;
         }
+        Matcher comment = COMMENT.matcher(text).region(position, text.length());
+        boolean isNext = comment.lookingAt();
+        position = isNext ? comment.end() : position;
+        return isNext;
     }
 
     private void expect(boolean isThere, String expected) throws ParseException {
         if (!isThere) {
-            throw new ParseException(
-                    "expected " + expected
-                            + (position < text.length() ? " near character " + (position + 1) : " at the end"),
-                    position);
+            throw malformed(expected);
         }
+    }
+
+    private ParseException malformed(String expected) {
+        return new ParseException(
+                "expected " + expected
+                        + (position < text.length() ? " near character " + (position + 1) : " at the end"),
+                position);
     }
 }

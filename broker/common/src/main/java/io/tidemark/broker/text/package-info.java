@@ -1,5 +1,5 @@
 /**
- * Reads the text of files and settings as people save and type it. No state; safe from any thread.
+ * Reads the text of files and settings as people save and type it, and reads and writes JSON for all modules. No state; safe from any thread.
  */
 @NullMarked
 @org.jetbrains.annotations.ApiStatus.Internal

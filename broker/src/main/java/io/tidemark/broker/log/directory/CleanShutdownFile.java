@@ -1,11 +1,12 @@
 package io.tidemark.broker.log.directory;
 
 import io.tidemark.broker.disk.Disk;
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonValue;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.text.ParseException;
 
 /**
  * The file {@code .kafka_cleanshutdown}. It exists only while a log directory is cleanly shut down, and contains the
@@ -20,16 +21,19 @@ import java.util.regex.Pattern;
  */
 public record CleanShutdownFile(boolean present, long brokerEpoch) {
     public static final String FILE_NAME = ".kafka_cleanshutdown";
-    private static final Pattern BROKER_EPOCH = Pattern.compile("\"brokerEpoch\"\\s*:\\s*(-?\\d{1,18})");
 
     public static CleanShutdownFile read(Disk disk, Path directory) throws IOException {
         Path file = directory.resolve(FILE_NAME);
         if (!disk.exists(file)) {
             return new CleanShutdownFile(false, -1);
         }
-        Matcher epoch = BROKER_EPOCH.matcher(new String(disk.readAll(file), StandardCharsets.UTF_8));
-        long brokerEpoch = epoch.find() ? Long.parseLong(epoch.group(1)) : -1;
-        return new CleanShutdownFile(true, brokerEpoch);
+        try {
+            JsonValue json = JsonReader.readFirst(new String(disk.readAll(file), StandardCharsets.UTF_8));
+            return new CleanShutdownFile(
+                    true, Long.parseLong(json.path("brokerEpoch").text()));
+        } catch (ParseException | NumberFormatException hasNoEpoch) {
+            return new CleanShutdownFile(true, -1);
+        }
     }
 
     public static void delete(Disk disk, Path directory) throws IOException {

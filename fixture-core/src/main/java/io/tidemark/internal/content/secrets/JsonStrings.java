@@ -34,8 +34,9 @@ public final class JsonStrings {
     static String replace(String json, BinaryOperator<String> change) {
         try {
             JsonValue value = JsonReader.readLeniently(json);
-            JsonValue changed = replace(value, change);
-            return changed.equals(value) ? json : changed.toString();
+            // The texts are compared, because objects are equal even if the first of a repeated field differs.
+            String changed = replace(value, change).toString();
+            return changed.equals(value.toString()) ? json : changed;
         } catch (ParseException e) {
             return json;
         }

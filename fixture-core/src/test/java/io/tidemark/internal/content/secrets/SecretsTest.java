@@ -176,7 +176,7 @@ class SecretsTest {
 
         assertThat(Secrets.UNKNOWN.hide(json)).isEqualTo("{\"password\":\"hidden\"}");
         assertThat(JsonStrings.replace(json, (name, value) -> value.substring(0, 2)))
-                .isEqualTo("{\"password\":\"a\\u000a\"}");
+                .isEqualTo("{\"password\":\"a\\n\"}");
     }
 
     @Test

@@ -1,11 +1,8 @@
 package io.tidemark.chaos.internal.replay.report;
 
-import static java.util.Map.entry;
-
 import io.tidemark.broker.text.JsonReader;
 import io.tidemark.broker.text.JsonValue;
 import io.tidemark.broker.text.JsonValue.JsonArray;
-import io.tidemark.broker.text.JsonValue.JsonLiteral;
 import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.broker.text.JsonValue.JsonString;
 import io.tidemark.chaos.internal.replay.comparison.Guarantee;
@@ -15,10 +12,8 @@ import java.net.URI;
 import java.text.ParseException;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The summary of a run as JSON: the closing table for the user's tools, and the tests for the other JVMs of the run. */
 final class SummaryJson {
@@ -26,80 +21,76 @@ final class SummaryJson {
 
     static String write(RunSummary run) {
         GuaranteeTable guarantees = run.guarantees();
-        return new JsonObject(List.of(
-                        entry("replayed", new JsonLiteral(String.valueOf(run.replayed()))),
-                        entry("places", array(run.table(), worst -> json(worst, guarantees))),
-                        entry("tests", array(run.tests(), SummaryJson::json)),
-                        entry("remarks", array(run.remarks(), JsonString::new))))
+        return JsonObject.EMPTY
+                        .with("replayed", run.replayed())
+                        .with("places", array(run.table(), worst -> json(worst, guarantees)))
+                        .with("tests", array(run.tests(), SummaryJson::json))
+                        .with("remarks", run.remarks())
                 + "\n";
     }
 
     private static JsonValue json(RunSummary.Worst worst, GuaranteeTable guarantees) {
-        List<Map.Entry<String, JsonValue>> kinds = Stream.of(FaultKind.values())
-                .map(kind -> Map.<String, JsonValue>entry(
-                        kind.text(),
-                        new JsonString(
-                                guarantees.cell(worst.row().place(), kind).text())))
-                .toList();
-        return new JsonObject(List.of(
-                entry("place", new JsonString(worst.row().place().toString())),
-                entry("guarantee", new JsonString(worst.row().guarantee().text())),
-                entry("test", new JsonString(worst.test().name())),
-                entry("fault", new JsonString(worst.row().fault())),
-                entry("kinds", new JsonObject(kinds))));
+        JsonObject kinds = JsonObject.EMPTY;
+        for (FaultKind kind : FaultKind.values()) {
+            kinds = kinds.with(
+                    kind.text(), guarantees.cell(worst.row().place(), kind).text());
+        }
+        return JsonObject.EMPTY
+                .with("place", worst.row().place().toString())
+                .with("guarantee", worst.row().guarantee().text())
+                .with("test", worst.test().name())
+                .with("fault", worst.row().fault())
+                .with("kinds", kinds);
     }
 
     private static JsonValue json(TestSummary test) {
-        return new JsonObject(List.of(
-                entry("name", new JsonString(test.name())),
-                entry("rows", array(test.rows(), SummaryJson::json)),
-                entry("sameStepsAs", array(test.gaps().sameStepsAs(), JsonString::new)),
-                entry("obstacle", new JsonString(test.gaps().obstacle())),
-                entry("reliedOn", array(test.gaps().reliedOn(), JsonString::new)),
-                entry("needsMoreInput", array(test.gaps().needsMoreInput(), JsonString::new)),
-                entry("lines", array(test.lines(), JsonString::new)),
-                entry("page", new JsonString(test.page())),
-                entry("entries", array(test.entries(), SummaryJson::json))));
+        return JsonObject.EMPTY
+                .with("name", test.name())
+                .with("rows", array(test.rows(), SummaryJson::json))
+                .with("sameStepsAs", test.gaps().sameStepsAs())
+                .with("obstacle", test.gaps().obstacle())
+                .with("reliedOn", test.gaps().reliedOn())
+                .with("needsMoreInput", test.gaps().needsMoreInput())
+                .with("lines", test.lines())
+                .with("page", test.page())
+                .with("entries", array(test.entries(), SummaryJson::json));
     }
 
     private static JsonValue json(TestSummary.Row row) {
-        return new JsonObject(List.of(
-                entry("kind", new JsonString(row.place().kind().name())),
-                entry("name", new JsonString(row.place().name())),
-                entry("result", new JsonString(row.guarantee().name())),
-                entry("fault", new JsonString(row.fault())),
-                entry("leftToOthers", new JsonLiteral(String.valueOf(row.isLeftToOthers()))),
-                entry("cells", array(row.cells(), SummaryJson::json))));
+        return json(row.place(), row.guarantee())
+                .with("fault", row.fault())
+                .with("leftToOthers", row.isLeftToOthers())
+                .with("cells", array(row.cells(), SummaryJson::json));
     }
 
     private static JsonValue json(Cell cell) {
-        return new JsonObject(List.of(
-                entry("extent", new JsonString(cell.extent().name())),
-                entry("result", new JsonString(cell.worst().name()))));
+        return JsonObject.EMPTY.with("extent", cell.extent()).with("result", cell.worst());
     }
 
     /** Leaves out the timeline, which only the page of the test shows. */
     private static JsonValue json(ResultEntry mistake) {
-        return new JsonObject(List.of(
-                entry("sentence", new JsonString(mistake.sentence())),
-                entry("doubt", new JsonLiteral(String.valueOf(mistake.isDoubt()))),
-                entry("places", array(mistake.places(), SummaryJson::json)),
-                entry("faults", array(mistake.faults(), JsonString::new)),
-                entry("code", new JsonString(mistake.code())),
-                entry("cure", new JsonString(mistake.cure()))));
+        return JsonObject.EMPTY
+                .with("sentence", mistake.sentence())
+                .with("doubt", mistake.isDoubt())
+                .with("places", array(mistake.places(), SummaryJson::json))
+                .with("faults", mistake.faults())
+                .with("code", mistake.code())
+                .with("cure", mistake.cure());
     }
 
     private static JsonValue json(ResultEntry.Harm harm) {
-        return new JsonObject(List.of(
-                entry("kind", new JsonString(harm.place().kind().name())),
-                entry("name", new JsonString(harm.place().name())),
-                entry("result", new JsonString(harm.guarantee().name())),
-                entry("text", new JsonString(harm.text())),
-                entry("kinds", array(harm.kinds(), kind -> new JsonString(kind.name())))));
+        return json(harm.place(), harm.guarantee()).with("text", harm.text()).with("kinds", harm.kinds());
     }
 
-    private static <T> JsonValue array(List<T> items, Function<T, JsonValue> json) {
-        return new JsonArray(items.stream().map(json).toList());
+    private static JsonObject json(Target place, Guarantee result) {
+        return JsonObject.EMPTY
+                .with("kind", place.kind())
+                .with("name", place.name())
+                .with("result", result);
+    }
+
+    private static <T> List<JsonValue> array(List<T> items, Function<T, JsonValue> json) {
+        return items.stream().map(json).toList();
     }
 
     /** Returns nothing if {@link #write} has not made this text. */
@@ -121,7 +112,7 @@ final class SummaryJson {
                         text(test, "obstacle"),
                         texts(test, "reliedOn"),
                         texts(test, "needsMoreInput")),
-                has(test, "entries") ? list(test, "entries", SummaryJson::mistake) : List.of(),
+                test.has("entries") ? list(test, "entries", SummaryJson::mistake) : List.of(),
                 texts(test, "lines"),
                 URI.create(text(test, "page")).toString());
     }
@@ -129,7 +120,7 @@ final class SummaryJson {
     /** A row of the first format has one result for all kinds of faults. */
     private static TestSummary.Row row(JsonValue row) {
         int kinds = FaultKind.values().length;
-        List<Cell> cells = has(row, "cells")
+        List<Cell> cells = row.has("cells")
                 ? list(row, "cells", cell -> new Cell(Extent.valueOf(text(cell, "extent")), result(cell)))
                 : Collections.nCopies(kinds, new Cell(Extent.FINISHED, result(row)));
         if (cells.size() != kinds) {
@@ -169,11 +160,6 @@ final class SummaryJson {
         return Guarantee.valueOf(text(object, "result"));
     }
 
-    private static boolean has(JsonValue value, String name) {
-        return value instanceof JsonObject object
-                && object.fields().stream().anyMatch(field -> field.getKey().equals(name));
-    }
-
     private static List<String> texts(JsonValue object, String name) {
         return list(object, name, SummaryJson::text);
     }
@@ -194,13 +180,9 @@ final class SummaryJson {
     }
 
     private static JsonValue field(JsonValue value, String name) {
-        if (value instanceof JsonObject object) {
-            for (Map.Entry<String, JsonValue> field : object.fields()) {
-                if (field.getKey().equals(name)) {
-                    return field.getValue();
-                }
-            }
+        if (!value.has(name)) {
+            throw new IllegalArgumentException("[" + name + "] is missing");
         }
-        throw new IllegalArgumentException("[" + name + "] is missing");
+        return value.path(name);
     }
 }

@@ -1,0 +1,64 @@
+package io.tidemark.broker.text;
+
+import io.tidemark.broker.text.JsonValue.JsonArray;
+import io.tidemark.broker.text.JsonValue.JsonObject;
+import io.tidemark.broker.text.JsonValue.JsonString;
+import java.util.Map;
+
+/** Writes JSON on one line. The escapes are Jackson's and must stay so, because the GUID of a stored schema is a hash of its text. */
+final class JsonWriter {
+    private final StringBuilder json = new StringBuilder();
+
+    private JsonWriter() {}
+
+    static String write(JsonValue value) {
+        JsonWriter writer = new JsonWriter();
+        writer.add(value);
+        return writer.json.toString();
+    }
+
+    private void add(JsonValue value) {
+        String comma = "";
+        if (value instanceof JsonObject object) {
+            json.append('{');
+            for (Map.Entry<String, JsonValue> field : object.fields()) {
+                json.append(comma);
+                addString(field.getKey());
+                json.append(':');
+                add(field.getValue());
+                comma = ",";
+            }
+            json.append('}');
+        } else if (value instanceof JsonArray array) {
+            json.append('[');
+            for (JsonValue element : array.elements()) {
+                json.append(comma);
+                add(element);
+                comma = ",";
+            }
+            json.append(']');
+        } else if (value instanceof JsonString string) {
+            addString(string.text());
+        } else {
+            json.append(value);
+        }
+    }
+
+    private void addString(String text) {
+        json.append('"');
+        text.codePoints().forEach(sign -> {
+            int escape = "\"\\\b\f\n\r\t".indexOf(sign);
+            if (escape >= 0) {
+                json.append('\\').append("\"\\bfnrt".charAt(escape));
+            } else if (sign < ' ') {
+                json.append("\\u%04X".formatted(sign));
+            } else if (sign >= Character.MIN_SURROGATE && sign <= Character.MAX_SURROGATE) {
+                // Half of a surrogate pair can be written as an escape, but not in UTF-8.
+                json.append("\\u").append(Integer.toHexString(sign));
+            } else {
+                json.appendCodePoint(sign);
+            }
+        });
+        json.append('"');
+    }
+}
