@@ -35,6 +35,18 @@
       <artifactId>hash4j</artifactId>
       <version>${hash4j.version}</version>
     </dependency>
+    <!-- OAuth tokens and their keys. The fixture and the schema registry use this copy too, through the broker's classes. -->
+    <dependency>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <version>${jose4j.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-api</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
 
     <dependency>
       <groupId>io.tidemark</groupId>
@@ -102,13 +114,6 @@
       <version>${kafka.version}</version>
       <scope>test</scope>
     </dependency>
-    <!-- kafka-clients needs it for signed OAuth tokens. -->
-    <dependency>
-      <groupId>org.bitbucket.b_c</groupId>
-      <artifactId>jose4j</artifactId>
-      <version>${jose4j.version}</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -163,6 +168,7 @@
                 <includes>
                   <include>com.google.re2j:re2j</include>
                   <include>com.dynatrace.hash4j:hash4j</include>
+                  <include>org.bitbucket.b_c:jose4j</include>
                 </includes>
               </artifactSet>
               <relocations>
@@ -173,6 +179,10 @@
                 <relocation>
                   <pattern>com.dynatrace.hash4j</pattern>
                   <shadedPattern>${module.name}.shaded.hash4j</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.jose4j</pattern>
+                  <shadedPattern>${module.name}.shaded.jose4j</shadedPattern>
                 </relocation>
               </relocations>
             </configuration>

@@ -116,7 +116,7 @@ final class TokenKeys implements KeySets {
             loop.runOffLoop(LANE, () -> KeySet.parse(read(address)), (loaded, failure) -> {
                 if (loaded != null) {
                     keys = loaded;
-                    if (loaded.keys().isEmpty()) {
+                    if (loaded.isEmpty()) {
                         LOG.warn("The key set {} has no key for signatures whose kty is RSA or EC", address);
                     }
                 }

@@ -23,6 +23,8 @@ class CodeRulesTest {
     @Test
     void brokerRunsAllCodeInItsJars() {
         Reachability.from("io.tidemark.broker.Main")
-                .check(ModuleCode.of(Path.of("src/main/java"), Path.of("common/src/main/java")), Map.of());
+                .check(
+                        ModuleCode.of(Path.of("src/main/java"), Path.of("common/src/main/java")),
+                        Map.of("SigningKey", "the fixture signs tokens with jose4j, which only this jar contains"));
     }
 }

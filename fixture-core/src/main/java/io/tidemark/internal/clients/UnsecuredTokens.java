@@ -1,9 +1,7 @@
 package io.tidemark.internal.clients;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import io.tidemark.broker.security.sasl.WebToken;
 import io.tidemark.internal.support.names.MissingLibraries;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -29,9 +27,6 @@ public final class UnsecuredTokens implements AuthenticateCallbackHandler {
     private static final String SUBJECT = "unsecuredLoginStringClaim_sub";
     private static final Pattern ONLY_SUBJECT =
             Pattern.compile("\\S+\\.OAuthBearerLoginModule required " + SUBJECT + "=\"(?:[^\"\\\\]|\\\\.)*+\";");
-
-    /** Kafka's default. */
-    private static final long LIFETIME_SECONDS = 3600;
 
     private volatile String user = "";
 
@@ -64,17 +59,10 @@ public final class UnsecuredTokens implements AuthenticateCallbackHandler {
             if (!(callback instanceof OAuthBearerTokenCallback request)) {
                 throw new UnsupportedCallbackException(callback);
             }
-            long issued = System.currentTimeMillis() / 1000;
-            long expires = issued + LIFETIME_SECONDS;
-            String subject = user.replace("\\", "\\\\").replace("\"", "\\\"");
-            String claims = "{\"sub\":\"" + subject + "\",\"iat\":" + issued + ",\"exp\":" + expires + "}";
-            String value = encoded("{\"alg\":\"none\"}") + "." + encoded(claims) + ".";
-            request.token(new Token(value, user, issued * 1000, expires * 1000));
+            long issuedMs = System.currentTimeMillis() / 1000 * 1000;
+            request.token(new Token(
+                    WebToken.unsecured(user, issuedMs), user, issuedMs, issuedMs + WebToken.LIFETIME_SECONDS * 1000));
         }
-    }
-
-    private static String encoded(String json) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(json.getBytes(UTF_8));
     }
 
     @Override

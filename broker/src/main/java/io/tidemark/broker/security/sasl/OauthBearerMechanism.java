@@ -44,7 +44,10 @@ record OauthBearerMechanism(TokenCheck tokens) implements SaslMechanism {
             throw SaslRefusal.told("The login asks for the rights of another user than that of the token");
         }
         return new SaslExchange.Login(
-                login.user(), login.expiresAtMs(), false, new BearerToken(text, token.claims(), login.expiresAtMs()));
+                login.user(),
+                login.expiresAtMs(),
+                false,
+                new BearerToken(text, token.claims().getClaimsMap(), login.expiresAtMs()));
     }
 
     /**

@@ -4,7 +4,6 @@ import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.ListenerSecurity;
 import io.tidemark.broker.config.SecurityConfigs;
 import java.nio.charset.StandardCharsets;
-import java.util.Base64;
 import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -19,8 +18,6 @@ import org.jspecify.annotations.Nullable;
  * @param exchanges starts a login
  */
 public record PeerLogin(String mechanism, Supplier<ClientExchange> exchanges) {
-    private static final long TOKEN_LIFETIME_SECONDS = 3600;
-
     /**
      * Reads the login from the configs of a listener.
      *
@@ -76,15 +73,7 @@ public record PeerLogin(String mechanism, Supplier<ClientExchange> exchanges) {
     }
 
     private static String token(String user, long nowMs) {
-        long nowSeconds = nowMs / 1000;
-        return "n,,\u0001auth=Bearer " + encoded("{\"alg\":\"none\"}") + "."
-                + encoded("{\"sub\":\"" + user.replace("\\", "\\\\").replace("\"", "\\\"") + "\",\"iat\":" + nowSeconds
-                        + ",\"exp\":" + (nowSeconds + TOKEN_LIFETIME_SECONDS) + "}")
-                + ".\u0001\u0001";
-    }
-
-    private static String encoded(String json) {
-        return Base64.getUrlEncoder().withoutPadding().encodeToString(json.getBytes(StandardCharsets.UTF_8));
+        return "n,,\u0001auth=Bearer " + WebToken.unsecured(user, nowMs) + "\u0001\u0001";
     }
 
     /** A login by one message. The reply to a wrong token is an error, which the client has to confirm. */

@@ -4,9 +4,14 @@ import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.ListenerSecurity;
 import io.tidemark.broker.config.SecurityConfigs;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.TreeSet;
+import org.jose4j.jwt.NumericDate;
+import org.jose4j.jwt.consumer.AudValidator;
+import org.jose4j.jwt.consumer.ErrorCodes;
+import org.jose4j.jwt.consumer.InvalidJwtException;
+import org.jose4j.jwt.consumer.JwtConsumerBuilder;
+import org.jose4j.jwt.consumer.JwtContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param audiences one of them must be in the claim {@code aud}; none is required if the list is empty
  * @param issuer must be the claim {@code iss}, unless it is null
  * @param principalClaim the claim with the user's name
- * @param clockSkewMs by how much the clocks of issuer and node may differ
+ * @param clockSkewSeconds by how much the clocks of issuer and node may differ
  */
 record SignedTokenCheck(
         KeySets.KeySource source,
@@ -25,10 +30,8 @@ record SignedTokenCheck(
         List<String> audiences,
         @Nullable String issuer,
         String principalClaim,
-        long clockSkewMs)
+        int clockSkewSeconds)
         implements TokenCheck {
-    private static final long MS_PER_SECOND = 1000;
-
     /** @throws InvalidConfigException if the configs of the listener do not say which tokens to accept */
     static SignedTokenCheck of(ListenerSecurity listener, ConfigValues values, KeySets keySets) {
         String url = values.stringOrNull(SecurityConfigs.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL);
@@ -57,7 +60,7 @@ record SignedTokenCheck(
                 audiences,
                 issuer,
                 values.stringValue(SecurityConfigs.SASL_OAUTHBEARER_SUB_CLAIM_NAME),
-                values.intValue(SecurityConfigs.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS) * MS_PER_SECOND);
+                values.intValue(SecurityConfigs.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS));
     }
 
     private static void require(ListenerSecurity listener, boolean isValid, String expected, String waiver) {
@@ -70,55 +73,59 @@ record SignedTokenCheck(
     @Override
     public SaslExchange.Login check(WebToken token, long nowMs) {
         checkSignature(token);
-        long expiresAtMs = token.timeMs("exp", Long.MIN_VALUE);
-        long issuedAtMs = token.timeMs("iat", Long.MIN_VALUE);
-        long validFromMs = token.timeMs("nbf", Long.MIN_VALUE);
-        if (expiresAtMs == Long.MIN_VALUE || issuedAtMs == Long.MIN_VALUE) {
-            throw new IllegalArgumentException("the token has no claim exp or iat");
-        }
-        if (expiresAtMs < Math.max(issuedAtMs, validFromMs)) {
-            throw new IllegalArgumentException("the token expires before it becomes valid");
-        }
-        if (nowMs - clockSkewMs >= expiresAtMs) {
-            throw new IllegalArgumentException("the token has expired");
-        }
-        if (nowMs + clockSkewMs < validFromMs) {
-            throw new IllegalArgumentException("the token is not valid yet");
-        }
-        if (issuer != null && !issuer.equals(token.text("iss"))) {
-            throw new IllegalArgumentException("the token is not from issuer " + issuer);
-        }
-        if (!audiences.isEmpty() && new TreeSet<>(audiencesOf(token)).stream().noneMatch(audiences::contains)) {
-            throw new IllegalArgumentException("the token is not for one of the audiences " + audiences);
-        }
+        checkClaims(token, nowMs);
         String user = token.text(principalClaim).trim();
         if (user.isEmpty()) {
             throw new IllegalArgumentException("the token has no claim " + principalClaim);
         }
-        return new SaslExchange.Login(user, expiresAtMs);
-    }
-
-    private static List<String> audiencesOf(WebToken token) {
-        String single = token.text("aud");
-        return single.isEmpty() ? token.texts("aud") : List.of(single);
+        return new SaslExchange.Login(user, token.timeMs("exp", 0));
     }
 
     private void checkSignature(WebToken token) {
-        SignatureAlgorithm algorithm = SignatureAlgorithm.find(token.header().get("alg"));
-        if (algorithm == null) {
-            throw new IllegalArgumentException("the token has no signature by a private key, but \"alg\":\""
-                    + token.header().get("alg") + "\"");
+        switch (source.keys().check(token)) {
+            case VALID -> {}
+            case WRONG -> throw new IllegalArgumentException("the signature of the token is wrong");
+            case NOT_BY_PRIVATE_KEY ->
+                throw new IllegalArgumentException(
+                        "the token has no signature by a private key, but \"alg\":\"" + token.header("alg") + "\"");
+            case UNKNOWN_KEY -> {
+                source.refresh();
+                throw new IllegalArgumentException("the token is signed with key [" + token.header("kid")
+                        + "], which is not in the key set " + url);
+            }
         }
-        String keyId = token.header().get("kid") instanceof String text ? text : null;
-        List<KeySet.Key> keys = source.keys().candidates(keyId, algorithm);
-        if (keys.isEmpty()) {
-            source.refresh();
+    }
+
+    private void checkClaims(WebToken token, long nowMs) {
+        JwtConsumerBuilder rules = new JwtConsumerBuilder()
+                .setEvaluationTime(NumericDate.fromMilliseconds(nowMs))
+                .setAllowedClockSkewInSeconds(clockSkewSeconds)
+                .setRequireExpirationTime()
+                .setRequireIssuedAt()
+                .setExpectedIssuer(issuer != null, issuer)
+                .setSkipDefaultAudienceValidation()
+                .setDisableRequireSignature();
+        if (!audiences.isEmpty()) {
+            rules.registerValidator(new AudValidator(new TreeSet<>(audiences), true));
+        }
+        try {
+            rules.build().processContext(new JwtContext(token.claims(), List.of()));
+        } catch (InvalidJwtException e) {
+            // The message of jose4j has all claims, so the cause is left out.
             throw new IllegalArgumentException(
-                    "the token is signed with key [" + keyId + "], which is not in the key set " + url);
+                    "the token " + problem(e.getErrorDetails().get(0).getErrorCode()));
         }
-        byte[] signed = token.signedText().getBytes(StandardCharsets.US_ASCII);
-        if (keys.stream().noneMatch(key -> algorithm.verifies(key.publicKey(), signed, token.signature()))) {
-            throw new IllegalArgumentException("the signature of the token is wrong");
-        }
+    }
+
+    private String problem(int errorCode) {
+        return switch (errorCode) {
+            case ErrorCodes.EXPIRATION_MISSING, ErrorCodes.ISSUED_AT_MISSING -> "has no claim exp or iat";
+            case ErrorCodes.EXPIRED -> "has expired";
+            case ErrorCodes.NOT_YET_VALID -> "is not valid yet";
+            case ErrorCodes.ISSUER_MISSING, ErrorCodes.ISSUER_INVALID -> "is not from issuer " + issuer;
+            case ErrorCodes.AUDIENCE_MISSING, ErrorCodes.AUDIENCE_INVALID ->
+                "is not for one of the audiences " + audiences;
+            default -> "has a malformed claim, or expires before it becomes valid";
+        };
     }
 }

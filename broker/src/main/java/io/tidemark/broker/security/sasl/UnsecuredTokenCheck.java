@@ -38,7 +38,8 @@ record UnsecuredTokenCheck(String principalClaim, String scopeClaim, List<String
 
     @Override
     public SaslExchange.Login check(WebToken token, long nowMs) {
-        if (!"none".equals(token.header().get("alg")) || token.signature().length > 0) {
+        if (!"none".equals(token.header("alg"))
+                || !token.signature().getEncodedSignature().isEmpty()) {
             throw new IllegalArgumentException(
                     "the token is signed; this listener accepts only unsecured tokens, with \"alg\":\"none\"");
         }

@@ -26,7 +26,7 @@ public class JsonFuzzTest {
             token.texts("scope");
             token.timeMs("exp", 0);
         } catch (IllegalArgumentException e) {
-            assertThat(e.getMessage()).startsWith("malformed JSON");
+            assertThat(e.getMessage()).startsWith("the token is malformed");
         }
         try {
             JaasEntry.parse("sasl.jaas.config", text);

@@ -79,7 +79,9 @@ record CompletedLogin(
 
         @Override
         public @Nullable Long startTimeMs() {
-            return accepted.claims().get("iat") instanceof Double seconds ? Math.round(seconds * 1000) : null;
+            return accepted.claims().get("iat") instanceof Number seconds
+                    ? Math.round(seconds.doubleValue() * 1000)
+                    : null;
         }
     }
 }

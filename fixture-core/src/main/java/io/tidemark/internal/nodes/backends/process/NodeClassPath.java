@@ -43,6 +43,7 @@ final class NodeClassPath {
             "io.netty.channel.unix.Socket",
             "io.netty.handler.ssl.SslHandler",
             "net.jpountz.lz4.LZ4Factory",
+            "org.jose4j.jwt.JwtClaims",
             "org.xerial.snappy.Snappy");
 
     /** A class of each jar with Kafka's interfaces for plugins. */
