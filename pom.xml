@@ -770,7 +770,12 @@
                     <sourceFileInclude>io/tidemark/spi/*.java</sourceFileInclude>
                     <sourceFileInclude>io/tidemark/spring/*.java</sourceFileInclude>
                     <sourceFileInclude>io/tidemark/state/*.java</sourceFileInclude>
-                    <sourceFileInclude>io/tidemark/backend/Capability.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/backend/*.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/acl/ResourceType.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/types/PageResidency.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/types/ReplicaSnapshot.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/types/TierSnapshot.java</sourceFileInclude>
+                    <sourceFileInclude>io/tidemark/broker/types/TopicPartition.java</sourceFileInclude>
                     <sourceFileInclude>io/tidemark/broker/PageCacheReport.java</sourceFileInclude>
                     <sourceFileInclude>io/tidemark/broker/acl/AclOperation.java</sourceFileInclude>
                     <sourceFileInclude>io/tidemark/broker/protocol/ApiKey.java</sourceFileInclude>
