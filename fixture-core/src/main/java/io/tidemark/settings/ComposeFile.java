@@ -4,6 +4,7 @@ import io.tidemark.broker.text.UserText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -18,13 +19,19 @@ final class ComposeFile {
             "(?<mark>-\\h+|export\\h+)?(?<quote>[\"']?)(?<name>[A-Z][A-Z0-9_][\\w.-]*+)(?<closed>[\"']?)\\h*(?<sign>[:=]|$)(?<value>.*)");
     private static final Pattern HEADER = Pattern.compile("---|environment:(\\h+[&#].*)?");
     private static final Pattern OTHER_YAML = Pattern.compile("(services|image|ports|<<)\\h*:.*|-\\h.*");
+    private static final Pattern NO_PROPERTY = Pattern.compile("[^a-z].*|export|environment|services|image|ports");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\$|\\$\\{(\\w++)(?::?-([^${}]*+)|:?\\?[^${}]*+)?}");
 
     private ComposeFile() {}
 
+    /** Returns true if a file that was read as properties has a line that is none. Only such a file must be Unicode. */
+    static boolean hasOtherLines(Map<String, String> properties) {
+        return properties.keySet().stream().anyMatch(NO_PROPERTY.asMatchPredicate());
+    }
+
     /** @throws IOException if the text is neither; the message continues "Cannot read [file]: " */
     static SortedMap<String, String> read(byte[] bytes) throws IOException {
-        List<String> lines = UserText.decodeOrLatin1(bytes).lines().toList();
+        List<String> lines = UserText.decode(bytes).lines().toList();
         SortedMap<String, String> variables = new TreeMap<>();
         StringBuilder properties = new StringBuilder();
         boolean isContinued = false;

@@ -176,10 +176,10 @@ final class GivenConfigs {
         Map<String, String> all;
         try (InputStream in = Files.newInputStream(Path.of(UserText.strip(file)))) {
             byte[] bytes = in.readNBytes(UserText.MAX_BYTES + 1);
-            all = ComposeFile.read(bytes);
-            all.replaceAll((name, value) -> UserText.strip(value));
             Map<String, String> asProperties = UserText.properties(bytes);
             asProperties.replaceAll((name, value) -> UserText.strip(value));
+            all = ComposeFile.hasOtherLines(asProperties) ? ComposeFile.read(bytes) : asProperties;
+            all.replaceAll((name, value) -> UserText.strip(value));
             if (!all.equals(asProperties)) {
                 image.needImage();
             }

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,6 +139,21 @@ class ComposeFileTest {
         assertThatThrownBy(() -> with(lines).spec())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
+    }
+
+    @Test
+    void onlyAFileOfPlainPropertiesMayBeInLatin1() throws IOException {
+        Path file = folder.resolve("kafka.env");
+        Supplier<ClusterSpec> read = () -> Cluster.builder()
+                .backend(BackendType.IN_JVM)
+                .config("tidemark.config.file", file.toString())
+                .spec();
+
+        Files.writeString(file, "broker.rack=Zürich", StandardCharsets.ISO_8859_1);
+        assertThat(read.get().config()).containsEntry("broker.rack", "Zürich");
+
+        Files.writeString(file, "KAFKA_BROKER_RACK='Zürich'", StandardCharsets.ISO_8859_1);
+        assertThatThrownBy(read::get).hasMessageContainingAll("kafka.env", "line 1 is not UTF-8");
     }
 
     private Map<String, DeclaredListener> listenersOf(String lines) throws IOException {

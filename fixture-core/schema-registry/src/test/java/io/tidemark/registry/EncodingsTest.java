@@ -30,7 +30,7 @@ class EncodingsTest extends ServedInMemory {
 
     @ParameterizedTest
     @ValueSource(strings = {"order.avsc", "order.json", "order.proto"})
-    void everyUnicodeFormIsTheSameSchema(String name) throws IOException {
+    void utf8AndMarkedUtf16AreTheSameSchema(String name) throws IOException {
         String clean = FILES.get(name).replace('\'', '"');
         SchemaType type = file(name, clean, "UTF-8").type();
         assertThat(registerAndServe("a", SchemaSource.of(type, clean))).contains("K\u00f6ln");
@@ -39,7 +39,7 @@ class EncodingsTest extends ServedInMemory {
             for (String lineEnd : List.of("\n", "\r\n", "\r")) {
                 String text = mark + clean.replace("\n", lineEnd);
                 assertThat(rest.register("a", SchemaSource.of(type, text)).id()).isEqualTo(1);
-                for (String charset : List.of("UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE")) {
+                for (String charset : mark.isEmpty() ? List.of("UTF-8") : List.of("UTF-8", "UTF-16LE", "UTF-16BE")) {
                     assertThat(file(name, text, charset).text()).as(charset).isEqualTo(clean);
                 }
             }
@@ -54,21 +54,12 @@ class EncodingsTest extends ServedInMemory {
     }
 
     @Test
-    void latin1OnlyInCommentsDoesNoHarm() throws IOException {
-        String text = "syntax = \"proto3\"; // K\u00f6ln's\n/* \u00a9 */ option go_package = \"a\\\"//b\";";
-
-        assertThat(registerAndServe("a", file("ORDER.PROTO", text, "ISO-8859-1")))
-                .contains("\"a\\\"//b\"");
-        assertThatThrownBy(() -> file("a.proto", text.replace("//b", "//\u00f6"), "ISO-8859-1"))
-                .hasMessageContaining("ISO-8859-1");
-    }
-
-    @Test
-    void bodyIsUnicodeOrNamesItsCharset() {
+    void bodyIsUnicodeWhateverItsHeaderSays() {
         String body = "{\"schemaType\":\"JSON\",\r\"schema\":\"{\\\"title\\\":\\\"K\u00f6ln\\\"}\"}";
 
         post(body, "ISO-8859-1", "").hasError(400, "ISO-8859-1");
-        assertThat(post(body, "ISO-8859-1", "; charset=ISO-8859-1").text()).contains("K\u00f6ln");
+        post(body, "ISO-8859-1", "; charset=ISO-8859-1").hasError(400, "POST /subjects/a/versions");
+        assertThat(post(body, "UTF-8", "; charset=ISO-8859-1").text()).contains("K\u00f6ln");
         assertThat(post("\ufeff" + body, "UTF-8", "").id()).isEqualTo(1);
         assertThat(post("\ufeff" + body, "UTF-16LE", "").id()).isEqualTo(1);
     }

@@ -9,6 +9,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +91,7 @@ class KafkaContainersIT {
                 .withEnv("KAFKA_SASL_ENABLED_MECHANISMS", "PLAIN")
                 .withEnv("KAFKA_OPTS", "-Xmx1g -Djava.security.auth.login.config=/jaas.conf")
                 .withCreateContainerCmdModifier(command -> command.withHostName("kafka"))
-                .withCopyToContainer(Transferable.of(jaas), "/jaas.conf")) {
+                .withCopyToContainer(Transferable.of(jaas.getBytes(StandardCharsets.UTF_16)), "/jaas.conf")) {
             container.start();
 
             Kafka kafka = Kafka.at(container.getBootstrapServers())

@@ -1,22 +1,26 @@
 package io.tidemark.broker.text;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Properties;
+import java.util.PropertyResourceBundle;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
- * The one place that turns users' files into text. It reads UTF-8, UTF-16 and UTF-32, with or without a byte order mark,
- * and returns lines that end with LF. It never replaces a character that it cannot decode.
+ * The one place that turns users' files into text. A file is UTF-8, or UTF-16 if it begins with the byte order mark of UTF-16. A
+ * properties file may also be ISO-8859-1. Lines are returned with LF as their end.
  *
  * <p>The message of an {@link IOException} continues a sentence like "Cannot read [orders.avsc]: ".
  */
@@ -26,71 +30,79 @@ public final class UserText {
 
     private static final char BYTE_ORDER_MARK = '\uFEFF';
 
+    /** What ISO-8859-1 makes of other encodings: control characters, and the bytes of one character of UTF-8. */
+    private static final String GARBLED =
+            "[\\x00\\x1A\\x80-\\x9F]|[\\xC2-\\xDE][\\xA0-\\xBF]|[\\xE0-\\xEF][\\xA0-\\xBF]{2}";
+
     private UserText() {}
 
     /** Reads a text whose format requires Unicode, such as a schema. Does not close the stream. */
     public static String read(InputStream in) throws IOException {
-        return decode(bytes(in));
+        return decode(in.readNBytes(MAX_BYTES + 1));
     }
 
-    /** Decodes a text whose format requires Unicode. */
+    /** Decodes a text whose format requires Unicode. It never replaces a character that it cannot decode. */
     public static String decode(byte[] bytes) throws IOException {
-        return checked(decodeAs(charsetOf(bytes), bytes));
+        Charset charset = charsetOf(bytes);
+        ByteBuffer in = ByteBuffer.wrap(bytes);
+        CharBuffer out = CharBuffer.allocate(bytes.length);
+        boolean isBroken = charset.newDecoder().decode(in, out, true).isError();
+        String text = clean(out.flip().toString());
+        int control = Math.max(text.indexOf('\0'), text.indexOf('\u001A'));
+        if (control >= 0) {
+            throw refusal(
+                    text.substring(0, control),
+                    text.charAt(control) == 0
+                            ? "has a zero byte, as in a binary file, in UTF-32, or in UTF-16 without a byte order mark"
+                            : "has Ctrl-Z, with which DOS ends a file");
+        }
+        if (isBroken) {
+            throw refusal(
+                    text,
+                    "is not %s: it has the byte 0x%02X, perhaps of ISO-8859-1 or Windows-1252"
+                            .formatted(charset.name(), in.get()));
+        }
+        return text;
     }
 
-    /**
-     * Decodes a text of a format that Kafka reads as ISO-8859-1: properties and PEM. Each line that is not UTF-8 is read
-     * that way, so a comment from another editor does not change the values around it.
-     */
-    public static String decodeOrLatin1(byte[] bytes) throws IOException {
-        if (!charsetOf(bytes).equals(StandardCharsets.UTF_8)) {
-            return decode(bytes);
-        }
-        StringBuilder text = new StringBuilder(bytes.length);
-        // The byte order mark is a piece of its own, because the rest of its line may be ISO-8859-1.
-        int start = bytes.length >= 3 && bytes[0] == (byte) 0xEF && bytes[1] == (byte) 0xBB && bytes[2] == (byte) 0xBF
-                ? 3
-                : 0;
-        for (int end = start + 1; end <= bytes.length; end++) {
-            if (end == bytes.length || bytes[end - 1] == '\n' || bytes[end - 1] == '\r') {
-                text.append(utf8OrLatin1(Arrays.copyOfRange(bytes, start, end)));
-                start = end;
-            }
-        }
-        return checked(text.toString());
-    }
-
-    private static String utf8OrLatin1(byte[] line) {
-        String text = new String(line, StandardCharsets.UTF_8);
-        boolean isUtf8 = Arrays.equals(text.getBytes(StandardCharsets.UTF_8), line);
-        return isUtf8 ? text : new String(line, StandardCharsets.ISO_8859_1);
+    /** Decodes a text whose content is ASCII, such as PEM. Its comments may have any encoding, so they may be garbled. */
+    public static String decodeAscii(byte[] bytes) throws IOException {
+        return clean(new String(bytes, charsetOf(bytes)));
     }
 
     /** Reads a properties file. Does not close the stream. */
     public static SortedMap<String, String> properties(InputStream in) throws IOException {
-        return properties(bytes(in));
+        return properties(in.readNBytes(MAX_BYTES + 1));
     }
 
-    /** Decodes a properties file. */
+    /** Decodes a properties file. Without a byte order mark, the JDK reads it as UTF-8 or else as ISO-8859-1. */
     public static SortedMap<String, String> properties(byte[] bytes) throws IOException {
-        String text = decodeOrLatin1(bytes);
-        Properties read = new Properties();
+        // The JDK needs a line end after a last letter of ISO-8859-1.
+        byte[] ended = Arrays.copyOf(bytes, bytes.length + 1);
+        ended[bytes.length] = '\n';
+        PropertyResourceBundle read;
         try {
-            read.load(new StringReader(text));
+            read = charsetOf(bytes).equals(UTF_16) || startsWith(bytes, 0xEF, 0xBB)
+                    ? new PropertyResourceBundle(new StringReader(decode(bytes)))
+                    : new PropertyResourceBundle(new ByteArrayInputStream(ended));
         } catch (IllegalArgumentException e) {
             throw new IOException(
-                    "line " + lineOfBrokenEscape(text)
+                    "line " + lineOfBrokenEscape(decodeAscii(bytes))
                             + " has \\u without four hexadecimal digits; write a backslash as"
                             + " \\\\, and a path with /",
                     e);
         }
         SortedMap<String, String> properties = new TreeMap<>();
-        for (String name : read.stringPropertyNames()) {
+        for (String name : read.keySet()) {
             // Files that were joined have a byte order mark in the middle, and web pages indent with no-break spaces.
             String stripped = strip(name);
             if (stripped.equals(name) || !(stripped.isEmpty() || stripped.startsWith("#"))) {
-                properties.put(stripped, read.getProperty(name));
+                properties.put(stripped, read.getString(name));
             }
+        }
+        if (Pattern.compile(GARBLED).matcher(properties.toString()).find()) {
+            // Throws with the line, unless the file is Unicode and really has these characters.
+            decode(bytes);
         }
         return properties;
     }
@@ -121,68 +133,20 @@ public final class UserText {
         return Character.isWhitespace(c) || Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT;
     }
 
-    private static byte[] bytes(InputStream in) throws IOException {
-        return in.readNBytes(MAX_BYTES + 1);
-    }
-
-    /** Without a byte order mark, the zero bytes of the first character tell the encoding: it is ASCII in all formats. */
     private static Charset charsetOf(byte[] bytes) throws IOException {
         if (bytes.length > MAX_BYTES) {
             throw new IOException("it has more than " + MAX_BYTES + " bytes, which is the limit for a text file");
         }
-        if (bytes.length >= 4) {
-            int first = ByteBuffer.wrap(bytes).getInt();
-            if (first >>> 16 == 0) {
-                return Charset.forName("UTF-32BE");
-            }
-            if ((first & 0xFFFF) == 0) {
-                return Charset.forName("UTF-32LE");
-            }
-        }
-        if (bytes.length >= 2) {
-            int first = ByteBuffer.wrap(bytes).getChar();
-            if (first == BYTE_ORDER_MARK || bytes[0] == 0) {
-                return StandardCharsets.UTF_16BE;
-            }
-            if (first == 0xFFFE || bytes[1] == 0) {
-                return StandardCharsets.UTF_16LE;
-            }
-        }
-        return StandardCharsets.UTF_8;
+        return startsWith(bytes, 0xFF, 0xFE) || startsWith(bytes, 0xFE, 0xFF) ? UTF_16 : UTF_8;
     }
 
-    private static String decodeAs(Charset charset, byte[] bytes) throws IOException {
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer out = CharBuffer.allocate(bytes.length);
-        boolean isBroken = charset.newDecoder().decode(in, out, true).isError();
-        String text = out.flip().toString();
-        if (isBroken) {
-            String guess =
-                    charset.equals(StandardCharsets.UTF_8) ? ", perhaps ISO-8859-1 (Latin-1) or Windows-1252" : "";
-            throw new IOException(String.format(
-                    Locale.ROOT,
-                    "line %d is not %s: it has the byte 0x%02X%s; save the file with the encoding UTF-8",
-                    lineAtEndOf(clean(text)),
-                    charset.name(),
-                    in.get(),
-                    guess));
-        }
-        return text;
+    private static boolean startsWith(byte[] bytes, int first, int second) {
+        return bytes.length >= 2 && bytes[0] == (byte) first && bytes[1] == (byte) second;
     }
 
-    private static String checked(String decoded) throws IOException {
-        String text = clean(decoded);
-        int zero = text.indexOf('\0');
-        if (zero >= 0) {
-            throw new IOException("line " + lineAtEndOf(text.substring(0, zero)) + " has a zero byte, so it is a binary"
-                    + " file or mixes encodings; save it as text with the encoding UTF-8");
-        }
-        // DOS ends a file with Ctrl-Z.
-        return text.endsWith("\u001A") ? text.substring(0, text.length() - 1) : text;
-    }
-
-    private static long lineAtEndOf(String text) {
-        return text.chars().filter(c -> c == '\n').count() + 1;
+    private static IOException refusal(String textBefore, String cause) {
+        long line = textBefore.chars().filter(c -> c == '\n').count() + 1;
+        return new IOException("line " + line + " " + cause + "; save it as plain text with the encoding UTF-8");
     }
 
     private static int lineOfBrokenEscape(String text) throws IOException {

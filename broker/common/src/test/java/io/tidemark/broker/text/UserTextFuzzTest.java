@@ -10,13 +10,13 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Bytes are refused with a line, or become a text without CR; what is read as Unicode is read the same as properties. */
+/** Bytes are refused with a line, or become a text without CR; properties are refused with a line too. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 public class UserTextFuzzTest {
     public static void fuzzerTestOneInput(byte[] input) {
         try {
             String text = UserText.decode(input);
-            assertThat(text).doesNotContain("\r", "\0").isEqualTo(UserText.decodeOrLatin1(input));
+            assertThat(text).doesNotContain("\r", "\0").isEqualTo(UserText.decodeAscii(input));
         } catch (IOException e) {
             assertThat(e.getMessage()).startsWith("line ");
         }

@@ -121,7 +121,7 @@ final class Stores {
     }
 
     private String text(String location) throws IOException {
-        return UserText.decodeOrLatin1(SmallFile.read(disk, Path.of(location)));
+        return UserText.decodeAscii(SmallFile.read(disk, Path.of(location)));
     }
 
     private KeyStore load(String type, String location, @Nullable String password)
