@@ -1,6 +1,7 @@
 package io.tidemark;
 
 import io.tidemark.broker.config.TieringConfigs;
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.lifecycle.StoppedBrokers;
@@ -116,7 +117,7 @@ public final class ClusterServices {
      */
     Cluster startDeclared(List<ServiceSpec<?>> specs) {
         try {
-            if (Boolean.parseBoolean(cluster.running().spec().config().get(TieringConfigs.ENABLE))) {
+            if (BooleanSetting.isTrue(cluster.running().spec().config().get(TieringConfigs.ENABLE))) {
                 start(TieredStorage.spec());
             }
             for (ServiceSpec<?> spec : specs) {

@@ -72,26 +72,8 @@ final class SettingCheck {
 
     private static Optional<String> closest(String name, Set<String> known) {
         return known.stream()
-                .filter(other -> changes(name, other) <= Math.min(MOST_CHANGES, name.length() / 3))
-                .min(Comparator.comparingInt((String other) -> changes(name, other))
+                .filter(other -> KnownNames.distance(name, other) <= Math.min(MOST_CHANGES, name.length() / 3))
+                .min(Comparator.comparingInt((String other) -> KnownNames.distance(name, other))
                         .thenComparing(Comparator.naturalOrder()));
-    }
-
-    /** Returns the Levenshtein distance of two names. */
-    private static int changes(String from, String to) {
-        int[] row = new int[to.length() + 1];
-        for (int column = 0; column < row.length; column++) {
-            row[column] = column;
-        }
-        for (int line = 1; line <= from.length(); line++) {
-            int diagonal = row[0];
-            row[0] = line;
-            for (int column = 1; column < row.length; column++) {
-                int replaced = diagonal + (from.charAt(line - 1) == to.charAt(column - 1) ? 0 : 1);
-                diagonal = row[column];
-                row[column] = Math.min(replaced, 1 + Math.min(row[column], row[column - 1]));
-            }
-        }
-        return row[to.length()];
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.settings;
 
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ReleaseConfigs;
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.content.layout.DeclaredLayout;
 import io.tidemark.internal.content.security.AclSpec;
@@ -112,8 +113,7 @@ public record ClusterSpec(
     public static void check(TopicSpec topic, Collection<Integer> brokerIds, Map<String, String> config) {
         topic.checkAmong(brokerIds);
         ReleaseConfigs release = ReleaseConfigs.of(config);
-        boolean isOfKafka3 = Boolean.parseBoolean(config.getOrDefault(BrokerConfigs.KAFKA3_TOPIC_CONFIGS_ENABLE, "")
-                .strip());
+        boolean isOfKafka3 = BooleanSetting.isTrue(config.get(BrokerConfigs.KAFKA3_TOPIC_CONFIGS_ENABLE));
         ConfigCheck.topic(topic, isOfKafka3 ? release.withTopicsOfKafka3() : release);
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.modules.TestReplayer;
 import io.tidemark.internal.support.names.ProcessConsole;
@@ -186,12 +187,8 @@ public final class Replays implements InvocationInterceptor, AfterTestExecutionC
     }
 
     private static boolean isOn(ExtensionContext context) {
-        String value =
-                context.getConfigurationParameter(PROPERTY).orElse("false").strip();
-        if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-            throw new ExtensionConfigurationException(PROPERTY + " is [" + value + "]. Set it to true or false");
-        }
-        return value.equalsIgnoreCase("true");
+        return BooleanSetting.parse(
+                PROPERTY, context.getConfigurationParameter(PROPERTY).orElse("false"));
     }
 
     private static Optional<Replay> annotationOf(ExtensionContext context) {

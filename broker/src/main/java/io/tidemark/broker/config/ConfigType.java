@@ -1,8 +1,8 @@
 package io.tidemark.broker.config;
 
+import io.tidemark.broker.text.BooleanSetting;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /** The type of a config's value, with Kafka's id for it in DescribeConfigs responses. */
@@ -37,7 +37,9 @@ public enum ConfigType {
         String trimmed = text.trim();
         try {
             return switch (this) {
-                case BOOLEAN -> parseBoolean(name, trimmed);
+                case BOOLEAN ->
+                    BooleanSetting.ofWord(trimmed)
+                            .orElseThrow(() -> InvalidConfigException.of(name, text, description));
                 case STRING, CLASS -> trimmed;
                 case PASSWORD, UNKNOWN -> text;
                 case INT -> Integer.valueOf(trimmed);
@@ -49,14 +51,6 @@ public enum ConfigType {
         } catch (NumberFormatException e) {
             throw InvalidConfigException.of(name, text, description);
         }
-    }
-
-    private Object parseBoolean(String name, String text) {
-        return switch (text.toLowerCase(Locale.ROOT)) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw InvalidConfigException.of(name, text, description);
-        };
     }
 
     /** Parses a list. As in Kafka, an item that is listed twice counts once (KIP-1161). */

@@ -14,6 +14,7 @@ import io.tidemark.broker.controller.ConfigEntry.Source;
 import io.tidemark.broker.metadata.ConfigResource;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.text.BooleanSetting;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -81,8 +82,7 @@ public final class EffectiveConfigs {
 
     /** Rejects new configs of a topic that do not fit together. Each value is valid on its own. */
     void requireConsistent(String topic, Map<String, String> wanted, MetadataImage image) {
-        boolean isAsked = Boolean.parseBoolean(
-                wanted.getOrDefault(TopicConfigs.REMOTE_STORAGE_ENABLE, "").trim());
+        boolean isAsked = BooleanSetting.isTrue(wanted.get(TopicConfigs.REMOTE_STORAGE_ENABLE));
         try {
             if (wanted.containsKey(TopicConfigs.MIN_COMPACTION_LAG_MS)
                     || wanted.containsKey(TopicConfigs.MAX_COMPACTION_LAG_MS)) {

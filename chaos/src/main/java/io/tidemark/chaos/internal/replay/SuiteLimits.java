@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.replay;
 
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.chaos.internal.replay.loop.CannotReplay;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.requests.FaultKind;
@@ -41,17 +42,13 @@ final class SuiteLimits {
             throw new IllegalArgumentException(
                     LIMIT + " is [" + seconds + "]. Set it to a number of seconds from 1 to 999999");
         }
-        String prune = settings.getProperty(PRUNE, "true").strip();
-        if (!prune.matches("(?i)true|false")) {
-            throw new IllegalArgumentException(PRUNE + " is [" + prune + "]. Set it to true or false");
-        }
         limit = seconds.isEmpty() ? Optional.empty() : Optional.of(Duration.ofSeconds(Long.parseLong(seconds)));
         // A report shortens long names.
         fault = settings.getProperty(FAULT, "").strip().replaceFirst("(\\.\\.\\.|\u2026)$", "");
         kinds = Optional.of(settings.getProperty(KINDS, "").strip())
                 .filter(text -> !text.isEmpty())
                 .map(SuiteLimits::kindsIn);
-        prunes = Boolean.parseBoolean(prune) && fault.isEmpty();
+        prunes = BooleanSetting.parse(PRUNE, settings.getProperty(PRUNE, "true")) && fault.isEmpty();
         ignored = Stream.of(settings.getProperty(IGNORING, "").split(","))
                 .map(String::strip)
                 .filter(name -> !name.isEmpty())

@@ -1,5 +1,6 @@
 package io.tidemark.internal.content.files;
 
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.errors.ClusterException;
 import java.io.IOException;
@@ -46,7 +47,7 @@ final class FolderFormat {
                     + ", and this version of Tidemark reads formats up to " + FORMAT
                     + "; use the version that saved it");
         }
-        if (!UserText.strip(properties.getOrDefault("complete", "")).equalsIgnoreCase("true")) {
+        if (!BooleanSetting.isTrue(properties.get("complete"))) {
             throw new IllegalArgumentException(
                     "Folder [" + root + "] is incomplete, because saveTo() did not finish; save the cluster again");
         }

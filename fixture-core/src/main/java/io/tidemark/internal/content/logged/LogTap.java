@@ -1,5 +1,6 @@
 package io.tidemark.internal.content.logged;
 
+import io.tidemark.broker.text.BooleanSetting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,7 +18,7 @@ public final class LogTap {
     private LogTap() {}
 
     public static boolean isEnabled() {
-        return !System.getProperty(SETTING, "").strip().equalsIgnoreCase("false");
+        return BooleanSetting.parse(SETTING, System.getProperty(SETTING, "true"));
     }
 
     /** @param listener is called in the thread that logs, or in that of an asynchronous logger */

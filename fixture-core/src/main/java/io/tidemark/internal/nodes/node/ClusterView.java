@@ -4,6 +4,7 @@ import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Partition;
 import io.tidemark.broker.faults.control.MetadataReport.Topic;
 import io.tidemark.broker.faults.control.NodeReport;
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.internal.support.names.KnownNames;
@@ -255,7 +256,7 @@ public record ClusterView(
                 registration.isr(),
                 registration.elr(),
                 replicas,
-                Boolean.parseBoolean(unclean),
+                BooleanSetting.isTrue(unclean),
                 metadata.lastOffset(),
                 seed);
     }

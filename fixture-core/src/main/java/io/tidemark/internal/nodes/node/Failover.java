@@ -3,6 +3,7 @@ package io.tidemark.internal.nodes.node;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeReport;
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.backends.BackendNode;
@@ -46,8 +47,7 @@ public final class Failover {
 
     /** Waits until a node whose crash was reported is replaced, unless the crash notice is switched off. */
     public void afterCrash(Node crashed) {
-        if (Boolean.parseBoolean(
-                config.getOrDefault(BrokerConfigs.CRASH_NOTICE_ENABLE, "true").strip())) {
+        if (BooleanSetting.isTrue(config.getOrDefault(BrokerConfigs.CRASH_NOTICE_ENABLE, "true"))) {
             awaitReplaced(crashed, control.noticesCrashes());
         }
     }

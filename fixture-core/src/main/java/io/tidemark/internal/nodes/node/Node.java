@@ -16,6 +16,7 @@ import io.tidemark.broker.protocol.message.ApiVersionsRequest;
 import io.tidemark.broker.protocol.message.ApiVersionsResponse;
 import io.tidemark.broker.protocol.message.DescribeLogDirsRequest;
 import io.tidemark.broker.protocol.message.DescribeLogDirsResponse;
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.ClusterException;
@@ -124,7 +125,7 @@ public final class Node {
         NodeSpec first = specs.get();
         this.id = first.nodeId();
         this.logDirectories = LogDirectories.ofNode(first.properties(), directory);
-        this.isTiered = Boolean.parseBoolean(first.properties().get(TieringConfigs.ENABLE));
+        this.isTiered = BooleanSetting.isTrue(first.properties().get(TieringConfigs.ENABLE));
         this.current = control.create(first);
     }
 

@@ -98,7 +98,7 @@ public record KnownNames(String kind, List<String> names) {
     }
 
     /** Returns the Levenshtein distance of two names. */
-    private static int distance(String from, String to) {
+    public static int distance(String from, String to) {
         int[] row = new int[to.length() + 1];
         for (int j = 0; j <= to.length(); j++) {
             row[j] = j;

@@ -1,5 +1,6 @@
 package io.tidemark.internal.support.names;
 
+import io.tidemark.broker.text.BooleanSetting;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,13 +17,9 @@ public final class ReplayNotice {
 
     private ReplayNotice() {}
 
-    public static boolean isOn(String value) {
-        return value.strip().equalsIgnoreCase("true");
-    }
-
     /** Warns once if the JUnit Platform is not running. On the Platform, a listener knows which tests are left out. */
     public static void warnWithoutPlatform() {
-        if (isOn(System.getProperty(PROPERTY, "")) && System.setProperty(HAS_LOOKED, "true") == null) {
+        if (BooleanSetting.isTrue(System.getProperty(PROPERTY, "")) && System.setProperty(HAS_LOOKED, "true") == null) {
             of(Thread.getAllStackTraces().values()).ifPresent(ProcessConsole::println);
         }
     }

@@ -1,7 +1,6 @@
 package io.tidemark.internal.support.names;
 
 import io.tidemark.broker.config.BrokerConfigs;
-import io.tidemark.broker.text.UserText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -117,14 +116,5 @@ public final class RunProperties {
                 .findFirst()
                 .orElse(KnownNames.nearest(NAMES, name));
         return nearest == null ? "The settings are " + NAMES + "." : "Did you mean [" + nearest + "]?";
-    }
-
-    /** Reads a system property that is false by default, and refuses any value but true and false. */
-    public static boolean isTrue(String name) {
-        String value = UserText.strip(System.getProperty(name, "false"));
-        if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-            throw new IllegalArgumentException(name + " is [" + value + "]. Set it to true or false");
-        }
-        return value.equalsIgnoreCase("true");
     }
 }

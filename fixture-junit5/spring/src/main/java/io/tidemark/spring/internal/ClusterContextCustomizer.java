@@ -2,6 +2,7 @@ package io.tidemark.spring.internal;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAddresses;
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.junit5.DeclaredClusters;
 import io.tidemark.junit5.OwnedClusters;
 import java.util.LinkedHashMap;
@@ -59,11 +60,7 @@ record ClusterContextCustomizer(DeclaredClusters declared) implements ContextCus
     }
 
     private static boolean hasOneAddress(ConfigurableEnvironment environment) {
-        String value = environment.getProperty(ONE_ADDRESS, "false").strip();
-        if (!value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
-            throw new IllegalArgumentException(ONE_ADDRESS + " is [" + value + "]. Set it to true or false");
-        }
-        return Boolean.parseBoolean(value);
+        return BooleanSetting.parse(ONE_ADDRESS, environment.getProperty(ONE_ADDRESS, "false"));
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.tidemark.junit5.internal.manners;
 
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.internal.modules.TestReplayer;
 import io.tidemark.internal.support.names.ProcessConsole;
 import io.tidemark.internal.support.names.ReplayNotice;
@@ -29,7 +30,7 @@ final class UnreplayedTests implements TestExecutionListener {
 
     synchronized void begin(ConfigurationParameters parameters) {
         Optional<String> value = parameters.get(ReplayNotice.PROPERTY);
-        isOn = value.isPresent() && ReplayNotice.isOn(value.get());
+        isOn = BooleanSetting.isTrue(value.orElse(null));
     }
 
     @Override

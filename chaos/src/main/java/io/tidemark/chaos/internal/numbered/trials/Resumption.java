@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.numbered.trials;
 
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.chaos.internal.engine.report.ReportText;
 import io.tidemark.chaos.internal.engine.report.ShortSteps;
 import io.tidemark.chaos.internal.engine.result.Cause;
@@ -7,7 +8,6 @@ import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.numbered.described.Observation;
 import io.tidemark.chaos.internal.numbered.recording.ApplicationUnderTest;
-import io.tidemark.internal.support.names.RunProperties;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -53,7 +53,7 @@ public final class Resumption {
         this.application = application;
         this.supervisor = supervisor;
         this.backlog = backlog;
-        this.stopsBySetting = RunProperties.isTrue(STOP);
+        this.stopsBySetting = BooleanSetting.parse(STOP, System.getProperty(STOP, "false"));
     }
 
     /**
