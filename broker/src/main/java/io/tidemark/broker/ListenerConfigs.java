@@ -7,6 +7,7 @@ import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.ListenerSecurity;
 import io.tidemark.broker.config.SecurityConfigs;
 import io.tidemark.broker.security.sasl.PeerLogin;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.broker.types.SecurityProtocol;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -90,6 +91,14 @@ record ListenerConfigs(
         }
     }
 
+    /** Parses a {@code host:port} of a config, in which an IPv6 address must be in brackets. */
+    static HostPort address(String configName, String text) {
+        return HostPort.tryParse(text)
+                .filter(address -> text.startsWith("[") || !address.isIpv6())
+                .orElseThrow(() -> new InvalidConfigException("Config " + configName + " has an address [" + text
+                        + "]; expected host:port with a port from 0 to 65535, an IPv6 host in brackets"));
+    }
+
     private static Map<String, HostPort> addresses(ConfigValues values, String configName) {
         Map<String, HostPort> addresses = new LinkedHashMap<>();
         for (String text : values.listValue(configName)) {
@@ -99,7 +108,7 @@ record ListenerConfigs(
                         "Config " + configName + " has a listener [" + text + "]; expected NAME://host:port");
             }
             String name = text.substring(0, end).toUpperCase(Locale.ROOT);
-            if (addresses.put(name, HostPort.parse(configName, text.substring(end + 3))) != null) {
+            if (addresses.put(name, address(configName, text.substring(end + 3))) != null) {
                 throw new InvalidConfigException(
                         "Config " + configName + " has two listeners [" + name + "]; give each a name of its own");
             }

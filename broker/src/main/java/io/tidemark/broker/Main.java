@@ -8,6 +8,7 @@ import io.tidemark.broker.disk.TemporaryFolder;
 import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.text.UserText;
 import io.tidemark.broker.time.SystemClock;
+import io.tidemark.broker.types.HostPort;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -134,8 +135,8 @@ public final class Main {
         }
         out.println("Tidemark node " + config.nodeId() + " serves "
                 + config.listeners().stream()
-                        .map(listener -> listener.name() + "://" + listener.advertisedHost() + ":"
-                                + broker.port(listener.name()))
+                        .map(listener -> listener.name() + "://"
+                                + new HostPort(listener.advertisedHost(), broker.port(listener.name())))
                         .collect(Collectors.joining(", ")));
         return awaitEnd(List.of(broker));
     }

@@ -4,6 +4,7 @@ import io.tidemark.broker.BrokerConfig.Voter;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigValues;
 import io.tidemark.broker.config.InvalidConfigException;
+import io.tidemark.broker.types.HostPort;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -42,7 +43,7 @@ final class VoterConfigs {
         String name = BrokerConfigs.CONTROLLER_QUORUM_BOOTSTRAP_SERVERS;
         List<Voter> servers = new ArrayList<>();
         for (String text : values.listValue(name)) {
-            HostPort address = HostPort.parse(name, text);
+            HostPort address = ListenerConfigs.address(name, text);
             servers.add(new Voter(-1, address.host(), address.port()));
         }
         return servers;
@@ -53,7 +54,7 @@ final class VoterConfigs {
         if (at < 1 || !text.substring(0, at).chars().allMatch(Character::isDigit)) {
             throw new InvalidConfigException("Config " + VOTERS + " has a voter [" + text + "]; expected id@host:port");
         }
-        HostPort address = HostPort.parse(VOTERS, text.substring(at + 1));
+        HostPort address = ListenerConfigs.address(VOTERS, text.substring(at + 1));
         return new Voter(Integer.parseInt(text.substring(0, at)), address.host(), address.port());
     }
 }

@@ -13,6 +13,7 @@ import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.transport.ConnectionLimits;
 import io.tidemark.broker.transport.Network;
 import io.tidemark.broker.types.Endpoint;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.broker.types.SecurityProtocol;
 import java.io.IOException;
 import java.net.Inet6Address;
@@ -104,7 +105,7 @@ final class NettyNetwork implements Network {
             server.close();
             throw new IOException(
                     "Listener " + address.listener() + " cannot bind ["
-                            + (address.host().isEmpty() ? "*" : address.host()) + ":" + address.port() + "]: "
+                            + new HostPort(address.host().isEmpty() ? "*" : address.host(), address.port()) + "]: "
                             + reason(bound) + ". " + remedy(bound),
                     bound.cause());
         }

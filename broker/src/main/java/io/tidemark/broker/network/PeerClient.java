@@ -18,6 +18,7 @@ import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.transport.NodeClientId;
 import io.tidemark.broker.transport.Peer;
 import io.tidemark.broker.types.Endpoint;
+import io.tidemark.broker.types.HostPort;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -187,7 +188,7 @@ final class PeerClient implements Peer, FrameHandler {
     }
 
     private String name() {
-        return "[" + endpoint.host() + ":" + endpoint.port() + "]";
+        return "[" + new HostPort(endpoint.host(), endpoint.port()) + "]";
     }
 
     @Override

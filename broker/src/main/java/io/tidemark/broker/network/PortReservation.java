@@ -1,5 +1,6 @@
 package io.tidemark.broker.network;
 
+import io.tidemark.broker.types.HostPort;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.BindException;
@@ -75,7 +76,7 @@ public final class PortReservation implements Closeable {
             return reservation;
         } catch (IOException e) {
             throw new IOException(
-                    "Port [" + host + ":" + port + "] is not available: " + e.getMessage()
+                    "Port [" + new HostPort(host, port) + "] is not available: " + e.getMessage()
                             + ". Is another process listening there?",
                     e);
         }

@@ -91,10 +91,7 @@ final class VoterRegistrar {
 
     /** Formats endpoints without their security protocol, which a voter's entry does not contain. */
     private static List<String> places(List<Endpoint> endpoints) {
-        return endpoints.stream()
-                .map(endpoint -> endpoint.listener() + "://" + endpoint.host() + ":" + endpoint.port())
-                .sorted()
-                .toList();
+        return endpoints.stream().map(Endpoint::toString).sorted().toList();
     }
 
     private UpdateRaftVoterRequest update() {

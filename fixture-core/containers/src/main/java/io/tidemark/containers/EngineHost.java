@@ -1,5 +1,6 @@
 package io.tidemark.containers;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.node.ClusterListeners;
 import io.tidemark.internal.support.waiting.Wait;
@@ -94,7 +95,7 @@ record EngineHost(InetAddress address) {
             throw new IOException("Its container has ended", last);
         }
         throw new IOException(
-                "The published port [" + address.getHostAddress() + ":" + port + "] was not reached in "
+                "The published port [" + new HostPort(address.getHostAddress(), port) + "] was not reached in "
                         + CONNECT_SECONDS + " s: " + last.getMessage() + ". If the engine publishes ports on"
                         + " another host, name that in TESTCONTAINERS_HOST_OVERRIDE",
                 last);

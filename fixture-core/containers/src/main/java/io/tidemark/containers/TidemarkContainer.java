@@ -6,6 +6,7 @@ import com.github.dockerjava.api.model.ExposedPort;
 import com.github.dockerjava.api.model.Ports;
 import com.github.dockerjava.api.model.Ports.Binding;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.backends.process.JvmCommand;
@@ -86,7 +87,7 @@ public final class TidemarkContainer extends GenericContainer<TidemarkContainer>
 
     /** Returns the address for clients on the machine of the test. */
     public String getBootstrapServers() {
-        return getHost() + ":" + getMappedPort(PORT);
+        return new HostPort(getHost(), getMappedPort(PORT)).toString();
     }
 
     /**

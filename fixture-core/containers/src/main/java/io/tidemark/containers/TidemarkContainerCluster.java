@@ -2,6 +2,7 @@ package io.tidemark.containers;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.settings.BackendType;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -107,7 +108,7 @@ public final class TidemarkContainerCluster implements Startable {
         if (options.network() != null) {
             ContainerOptions chosen = options;
             settings.advertisedListener(
-                    NETWORK_LISTENER, (id, address) -> chosen.hostOf(id) + address.substring(address.lastIndexOf(':')));
+                    NETWORK_LISTENER, (id, address) -> chosen.hostOf(id) + ":" + HostPort.portOf(address));
         }
         cluster = settings.start(new ContainerBackend(options));
     }

@@ -1,12 +1,12 @@
 package io.tidemark.internal.lifecycle;
 
 import io.tidemark.backend.Capability;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.internal.content.layout.ListenerNames;
 import io.tidemark.internal.nodes.control.ClusterControl;
 import io.tidemark.internal.nodes.faults.FaultSentences;
-import io.tidemark.internal.nodes.node.ClusterListeners;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.Failover;
 import io.tidemark.internal.nodes.node.Node;
@@ -147,7 +147,7 @@ public final class AddressFaults implements AutoCloseable {
     private synchronized List<SilentPort> silenceClientPorts(Node broker) {
         Set<Integer> ports = broker.listeners().bound().entrySet().stream()
                 .filter(bound -> !bound.getKey().equals(ListenerNames.REPLICATION))
-                .map(bound -> ClusterListeners.portOf(bound.getValue()))
+                .map(bound -> HostPort.portOf(bound.getValue()))
                 .collect(Collectors.toSet());
         if (ports.stream().anyMatch(this::isSilent)) {
             throw new IllegalStateException(
@@ -290,8 +290,7 @@ public final class AddressFaults implements AutoCloseable {
     }
 
     private boolean acceptsConnections(Node broker) {
-        int port =
-                ClusterListeners.portOf(broker.boundAddress(broker.listeners().main()));
+        int port = HostPort.portOf(broker.boundAddress(broker.listeners().main()));
         return broker.state() == NodeState.RUNNING
                 && !control.obstacles().refusesConnections(broker.id())
                 && !isSilent(port);

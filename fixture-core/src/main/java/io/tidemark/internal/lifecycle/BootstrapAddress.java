@@ -1,5 +1,6 @@
 package io.tidemark.internal.lifecycle;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.node.ClusterListeners;
 import io.tidemark.internal.nodes.node.ClusterNodes;
@@ -47,7 +48,7 @@ final class BootstrapAddress implements AutoCloseable {
             broker = choice.get(Math.floorMod(number, choice.size()));
         }
         String bound = broker.boundAddress(broker.listeners().main());
-        return new InetSocketAddress(ClusterListeners.HOST, ClusterListeners.portOf(bound));
+        return new InetSocketAddress(ClusterListeners.HOST, HostPort.portOf(bound));
     }
 
     int port() {

@@ -1,5 +1,6 @@
 package io.tidemark.internal.lifecycle;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.internal.content.layout.DeclaredLayout;
 import io.tidemark.internal.content.layout.DeclaredListener;
 import io.tidemark.internal.content.layout.EngineBridge;
@@ -98,17 +99,15 @@ final class BrokerAddresses {
         SortedMap<String, String> addresses = new TreeMap<>(listeners.bound());
         addresses.replaceAll((name, address) -> {
             DeclaredListener listener = declared.get(name);
-            return listener != null && listener.isForOtherHosts()
-                    ? ANY_HOST + ":" + ClusterListeners.portOf(address)
-                    : address;
+            return listener != null && listener.isForOtherHosts() ? ANY_HOST + ":" + HostPort.portOf(address) : address;
         });
         return addresses;
     }
 
     /** Returns the address of an engine's bridge if its containers are told the listener's own port, and otherwise the loopback address. */
     private static String hostFor(String advertised, int port) {
-        return EngineBridge.behind(advertised.substring(0, advertised.lastIndexOf(':')))
-                .filter(bridge -> ClusterListeners.portOf(advertised) == port)
+        return EngineBridge.behind(HostPort.parse(advertised).host())
+                .filter(bridge -> HostPort.portOf(advertised) == port)
                 .flatMap(EngineBridge::address)
                 .orElse(ClusterListeners.HOST);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.internal.lifecycle;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.internal.nodes.control.Obstacles;
 import io.tidemark.internal.nodes.node.ClusterListeners;
 import io.tidemark.internal.nodes.node.ClusterNodes;
@@ -52,7 +53,7 @@ final class BrokerMoves {
         }
         broker.listeners().bound().forEach((listener, bound) -> {
             String advertised = broker.address(listener);
-            if (ClusterListeners.portOf(advertised) != ClusterListeners.portOf(bound)) {
+            if (HostPort.portOf(advertised) != HostPort.portOf(bound)) {
                 throw new IllegalStateException("Cannot move " + broker + ": its listener " + listener + " advertises ["
                         + advertised + "], and what forwards that address to [" + bound
                         + "] would not follow. Use a cluster whose brokers advertise their own ports");
@@ -79,7 +80,7 @@ final class BrokerMoves {
     /** A broker leaves out only the ports at which its own connects are dropped. It would fail to bind those of another one. */
     private boolean canListenAt(ClusterListeners listeners, Node broker) {
         return listeners.bound().values().stream()
-                .mapToInt(ClusterListeners::portOf)
+                .mapToInt(HostPort::portOf)
                 .filter(isSilent)
                 .allMatch(broker::yields);
     }

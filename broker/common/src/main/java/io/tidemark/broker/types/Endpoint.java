@@ -17,6 +17,6 @@ public record Endpoint(String listener, String host, int port, SecurityProtocol 
 
     @Override
     public String toString() {
-        return listener + "://" + host + ":" + port;
+        return listener + "://" + new HostPort(host, port);
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.frameworks;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.internal.engine.instances.H2Server;
 import io.tidemark.chaos.internal.proxy.sql.JdbcUrl;
 import java.io.IOException;
@@ -19,7 +20,6 @@ public final class ServiceUrls {
             "(?:(?<scheme>https?)://(?:[^/?#@]*@)?)?(?<host>[\\w.-]+|\\[[^]]+])(?::(?<port>\\d{1,5}))?(?:[/?#].*)?");
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
-    private static final int MAX_PORT = 65_535;
 
     private ServiceUrls() {}
 
@@ -51,7 +51,7 @@ public final class ServiceUrls {
                     int port = url.group("port") != null
                             ? Integer.parseInt(url.group("port"))
                             : url.group("scheme").equals("https") ? HTTPS_PORT : HTTP_PORT;
-                    return port > MAX_PORT
+                    return port > HostPort.MAX_PORT
                             ? Stream.empty()
                             : Stream.of(InetSocketAddress.createUnresolved(url.group("host"), port));
                 });
@@ -64,8 +64,7 @@ public final class ServiceUrls {
             return text;
         }
         InetSocketAddress other = route.apply(url.group("host"), Integer.valueOf(url.group("port")));
-        return text.substring(0, url.start("host")) + other.getHostString() + ":" + other.getPort()
-                + text.substring(url.end("port"));
+        return text.substring(0, url.start("host")) + HostPort.of(other) + text.substring(url.end("port"));
     }
 
     /** Returns the name of the service whose address a setting has: {@code payments} for {@code payments.base-url}. */

@@ -18,6 +18,7 @@ import io.tidemark.broker.protocol.message.StreamsGroupHeartbeatResponse;
 import io.tidemark.broker.time.Loop.Timer;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.internal.proxy.SessionCleanup.Member;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,9 +83,8 @@ public final class Gateway {
         this.instance = instance;
         StringJoiner addresses = new StringJoiner(",");
         for (String broker : brokers) {
-            int colon = broker.lastIndexOf(':');
-            int port = portTo(broker.substring(0, colon), Integer.parseInt(broker.substring(colon + 1)));
-            addresses.add(HOST + ":" + port);
+            HostPort address = HostPort.parse(broker);
+            addresses.add(HOST + ":" + portTo(address.host(), address.port()));
         }
         this.bootstrapServers = addresses.toString();
     }
@@ -135,7 +135,8 @@ public final class Gateway {
     }
 
     int portTo(String host, int port) {
-        Integer known = ports.get(host + ":" + port);
+        String broker = new HostPort(host, port).toString();
+        Integer known = ports.get(broker);
         if (known != null) {
             return known;
         }
@@ -143,7 +144,7 @@ public final class Gateway {
             int opened = all.network()
                     .listen(all.security().clients(), new Accepting(host, port))
                     .port();
-            ports.put(host + ":" + port, opened);
+            ports.put(broker, opened);
             return opened;
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot open a port for instance " + instance + " on " + HOST, e);
@@ -376,15 +377,8 @@ public final class Gateway {
                 links.put(client, new GatewayLink(Gateway.this, client, host, port));
             } else if (all.security().protocol().hasLogin()) {
                 // The client must log in before it accepts errors. Its broker may be down, but any other can do that.
-                String running = all.runningBroker();
-                int colon = running.lastIndexOf(':');
-                links.put(
-                        client,
-                        new GatewayLink(
-                                Gateway.this,
-                                client,
-                                running.substring(0, colon),
-                                Integer.parseInt(running.substring(colon + 1))));
+                HostPort running = HostPort.parse(all.runningBroker());
+                links.put(client, new GatewayLink(Gateway.this, client, running.host(), running.port()));
             }
         }
 

@@ -22,6 +22,7 @@ import io.tidemark.broker.transport.Network;
 import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.Endpoint;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.internal.proxy.Gateway.ProducerIdentity;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -155,10 +156,8 @@ final class SessionCleanup {
                 if (unanswered.containsKey(broker)) {
                     continue;
                 }
-                int colon = broker.lastIndexOf(':');
-                Endpoint endpoint =
-                        Endpoint.plaintext(broker.substring(0, colon), Integer.parseInt(broker.substring(colon + 1)));
-                Link link = network.connect(endpoint, this);
+                HostPort address = HostPort.parse(broker);
+                Link link = network.connect(Endpoint.plaintext(address.host(), address.port()), this);
                 link.send(RequestFrames.encode(apiKey, version, 0, CLIENT_ID, request));
                 unanswered.put(broker, link);
             }

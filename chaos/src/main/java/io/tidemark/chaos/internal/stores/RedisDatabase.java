@@ -2,6 +2,7 @@ package io.tidemark.chaos.internal.stores;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.proxy.redis.KeyPattern;
@@ -224,8 +225,7 @@ public final class RedisDatabase extends SavedStore<RedisDatabase.State> {
 
     @Override
     StoreReplays<State> replays(State end, List<RowChange> ownRun, SavedStores.Terms terms) {
-        terms.announce(
-                name, "the Redis database " + database + ", at " + address.getHostString() + ":" + address.getPort());
+        terms.announce(name, "the Redis database " + database + ", at " + HostPort.of(address));
         return new RedisReplays(this, end, ownRun, terms);
     }
 

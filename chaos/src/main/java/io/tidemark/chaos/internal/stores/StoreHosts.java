@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.stores;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.internal.engine.servers.NamedHosts;
 import io.tidemark.chaos.internal.engine.servers.RunServers;
 import io.tidemark.chaos.internal.proxy.sql.JdbcUrl;
@@ -70,7 +71,7 @@ public final class StoreHosts {
 
     private static String textOf(List<InetSocketAddress> addresses) {
         return addresses.stream()
-                .map(address -> address.getHostString() + ":" + address.getPort())
+                .map(address -> HostPort.of(address).toString())
                 .collect(Collectors.joining(", "));
     }
 }

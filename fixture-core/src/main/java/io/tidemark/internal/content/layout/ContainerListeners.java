@@ -1,7 +1,7 @@
 package io.tidemark.internal.content.layout;
 
 import io.tidemark.broker.config.BrokerConfigs;
-import io.tidemark.internal.content.layout.ListenerReader.Address;
+import io.tidemark.broker.types.HostPort;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
@@ -13,8 +13,8 @@ import java.util.TreeMap;
  * they advertise. The listeners for other containers are left out, so no client learns a foreign host name.
  */
 public final class ContainerListeners {
-    private final Map<String, Address> bound;
-    private final SortedMap<String, Address> told = new TreeMap<>();
+    private final Map<String, HostPort> bound;
+    private final SortedMap<String, HostPort> told = new TreeMap<>();
     private final String main;
 
     /** @param main the name of the listener of {@code Cluster.bootstrapServers()} */
@@ -28,9 +28,9 @@ public final class ContainerListeners {
 
     /** Returns true if the main listener is for other containers, and another one is for the host. */
     public boolean isUsualPair() {
-        Address ofMain = told.get(main);
+        HostPort ofMain = told.get(main);
         return ofMain != null
-                && !ofMain.isAnyHost()
+                && !ListenerReader.isAnyHost(ofMain)
                 && !isForHost(ofMain)
                 && told.values().stream().anyMatch(ContainerListeners::isForHost);
     }
@@ -38,11 +38,11 @@ public final class ContainerListeners {
     /** Returns true if an address is only right with an engine that publishes a port, or with an image that fills in a host. */
     public boolean needsEngine() {
         return told.entrySet().stream().anyMatch(listener -> {
-            Address inside = bound.get(listener.getKey());
-            Address outside = listener.getValue();
+            HostPort inside = bound.get(listener.getKey());
+            HostPort outside = listener.getValue();
             return isPlaceholder(outside)
                     || (inside != null
-                            && inside.isAnyHost()
+                            && ListenerReader.isAnyHost(inside)
                             && isForHost(outside)
                             && outside.port() != 0
                             && inside.port() != outside.port());
@@ -56,23 +56,23 @@ public final class ContainerListeners {
      * @param betweenBrokers the name of the listener that is not meant for clients, unless it is the only one
      */
     public String onHost(String betweenBrokers) {
-        SortedMap<String, Address> kept = new TreeMap<>(told);
+        SortedMap<String, HostPort> kept = new TreeMap<>(told);
         if (told.values().stream().anyMatch(ContainerListeners::isForHost)) {
             kept.values().removeIf(address -> !isForHost(address));
         } else if (kept.size() > 1) {
             kept.remove(betweenBrokers.strip().toUpperCase(Locale.ROOT));
         }
         StringJoiner text = new StringJoiner(",");
-        kept.forEach((name, address) -> text.add(name + "://"
-                + (DeclaredListener.isLoopback(address.host()) ? address.host() : "localhost") + ":" + address.port()));
+        kept.forEach((name, address) ->
+                text.add(name + "://" + (isForHost(address) ? address : new HostPort("localhost", address.port()))));
         return text.toString();
     }
 
-    private static boolean isForHost(Address address) {
+    private static boolean isForHost(HostPort address) {
         return DeclaredListener.isLoopback(address.host());
     }
 
-    private static boolean isPlaceholder(Address address) {
+    private static boolean isPlaceholder(HostPort address) {
         return address.host().contains("$") || address.host().contains("{");
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.internal.content.layout;
 
+import io.tidemark.broker.types.HostPort;
 import java.util.List;
 
 /**
@@ -33,7 +34,7 @@ public record DeclaredListener(
     /** Returns the {@code host:port} that a broker advertises if it listens at this port. */
     public String advertised(int position, int boundPort) {
         int port = countedUp(advertisedPort, position);
-        return advertisedHost + ":" + (port == 0 ? boundPort : port);
+        return new HostPort(advertisedHost, port == 0 ? boundPort : port).toString();
     }
 
     /** Returns true if clients on other hosts are meant to connect directly. */

@@ -1,6 +1,7 @@
 package io.tidemark.internal.content.layout;
 
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.broker.types.SecurityProtocol;
 import java.util.Arrays;
 import java.util.Collections;
@@ -19,10 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the listeners for clients from {@code listeners}, {@code advertised.listeners} and {@code port}. */
 final class ListenerReader {
-    private static final int MAX_PORT = 65_535;
     private static final Pattern LISTENER =
             Pattern.compile("([A-Za-z][A-Za-z0-9_.-]*)://([^\\s:/,\\[\\]]*|\\[[0-9A-Fa-f:.]+]):([0-9]{1,5})");
-    private static final Set<String> ANY_HOST = Set.of("", "0.0.0.0", "[::]");
+    private static final Set<String> ANY_HOST = Set.of("", "0.0.0.0", "::");
     private static final List<String> PROTOCOLS =
             Arrays.stream(SecurityProtocol.values()).map(Enum::name).toList();
 
@@ -33,12 +33,6 @@ final class ListenerReader {
     /** The listeners between nodes, whose addresses the fixture chooses. */
     private final Set<String> ofNodes = new HashSet<>(Set.of("CONTROLLER", "REPLICATION"));
 
-    record Address(String host, int port) {
-        boolean isAnyHost() {
-            return ANY_HOST.contains(host);
-        }
-    }
-
     ListenerReader(Map<String, String> config, String main) {
         this.config = config;
         this.main = main;
@@ -46,8 +40,8 @@ final class ListenerReader {
     }
 
     SortedMap<String, DeclaredListener> read(int brokers) {
-        Map<String, Address> bound = addresses(BrokerConfigs.LISTENERS);
-        Map<String, Address> advertised = addresses(BrokerConfigs.ADVERTISED_LISTENERS);
+        Map<String, HostPort> bound = addresses(BrokerConfigs.LISTENERS);
+        Map<String, HostPort> advertised = addresses(BrokerConfigs.ADVERTISED_LISTENERS);
         Set<String> names = new TreeSet<>(Set.of(main));
         names.addAll(bound.keySet());
         names.addAll(advertised.keySet());
@@ -59,15 +53,16 @@ final class ListenerReader {
         return Collections.unmodifiableSortedMap(listeners);
     }
 
-    private DeclaredListener listener(String name, @Nullable Address bound, @Nullable Address advertised, int brokers) {
-        boolean isOnAnyHost = bound != null && bound.isAnyHost();
+    private DeclaredListener listener(
+            String name, @Nullable HostPort bound, @Nullable HostPort advertised, int brokers) {
+        boolean isOnAnyHost = bound != null && isAnyHost(bound);
         if (bound != null && !isOnAnyHost && !DeclaredListener.isLoopback(bound.host())) {
             throw new IllegalArgumentException("Config listeners has the host [" + bound.host() + "] for listener ["
                     + name + "]; expected localhost, 127.0.0.1, 0.0.0.0 or no host. Put other hosts into"
                     + " advertised.listeners");
         }
-        Address told = advertised != null ? advertised : bound;
-        String host = told == null || told.isAnyHost() ? DeclaredListener.LOOPBACK : told.host();
+        HostPort told = advertised != null ? advertised : bound;
+        String host = told == null || isAnyHost(told) ? DeclaredListener.LOOPBACK : told.host();
         boolean isLocal = DeclaredListener.isLoopback(host);
         if (name.equals(main) && !isLocal) {
             // Pasted from production, this would send the clients of a test there.
@@ -85,7 +80,7 @@ final class ListenerReader {
     }
 
     /** Returns the ports in the config {@code port}; empty if {@code listeners} decides. */
-    private List<Integer> portsOfMain(@Nullable Address bound, int brokers) {
+    private List<Integer> portsOfMain(@Nullable HostPort bound, int brokers) {
         List<Integer> ports = items(DeclaredLayout.PORT).stream()
                 .map(port -> port(DeclaredLayout.PORT, port))
                 .toList();
@@ -128,11 +123,13 @@ final class ListenerReader {
             for (int position = 0; position < brokers; position++) {
                 int port = listener.port(position);
                 String other = port == 0 ? null : owners.put(port, name);
-                if (other != null || port > MAX_PORT || listener.advertisedPort() + position > MAX_PORT) {
+                if (other != null
+                        || port > HostPort.MAX_PORT
+                        || listener.advertisedPort() + position > HostPort.MAX_PORT) {
                     throw new IllegalArgumentException("Listener [" + name + "] needs a port for each of " + brokers
                             + " brokers, counted up from the first, but "
                             + (other == null
-                                    ? "they end at " + MAX_PORT
+                                    ? "they end at " + HostPort.MAX_PORT
                                     : "listener [" + other + "] has the port [" + port + "] too")
                             + "; choose another port, or 0 for any free one");
                 }
@@ -140,15 +137,15 @@ final class ListenerReader {
         });
     }
 
-    Map<String, Address> addresses(String name) {
-        Map<String, Address> addresses = new HashMap<>();
+    Map<String, HostPort> addresses(String name) {
+        Map<String, HostPort> addresses = new HashMap<>();
         for (String item : items(name)) {
             Matcher listener = LISTENER.matcher(item);
             if (!listener.matches()) {
                 throw new IllegalArgumentException("Config " + name + " has a listener [" + item
                         + "]; expected NAME://host:port, for example [PLAINTEXT://localhost:9092]");
             }
-            Address address = new Address(listener.group(2), port(name, listener.group(3)));
+            HostPort address = new HostPort(listener.group(2), port(name, listener.group(3)));
             if (addresses.put(upper(listener.group(1)), address) != null) {
                 throw new IllegalArgumentException("Config " + name + " has two listeners [" + listener.group(1)
                         + "]; give each a name of its own");
@@ -158,10 +155,14 @@ final class ListenerReader {
         return addresses;
     }
 
+    static boolean isAnyHost(HostPort address) {
+        return ANY_HOST.contains(address.host());
+    }
+
     private static int port(String name, String text) {
-        if (!text.matches("[0-9]{1,5}") || Integer.parseInt(text) > MAX_PORT) {
+        if (!text.matches("[0-9]{1,5}") || Integer.parseInt(text) > HostPort.MAX_PORT) {
             throw new IllegalArgumentException("Config " + name + " has the port [" + text + "]; expected 1 to "
-                    + MAX_PORT + ", or 0 for any free one");
+                    + HostPort.MAX_PORT + ", or 0 for any free one");
         }
         return Integer.parseInt(text);
     }

@@ -1,5 +1,6 @@
 package io.tidemark.internal.content.security;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.errors.ClusterException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -50,13 +51,11 @@ public final class ServedCertificate {
      * @param address the host and port of the server
      */
     public static String at(String address) {
-        int colon = address.lastIndexOf(':');
         Witness witness = new Witness();
         try (Socket socket = new Socket()) {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, new TrustManager[] {witness}, null);
-            InetSocketAddress server =
-                    new InetSocketAddress(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)));
+            InetSocketAddress server = HostPort.parse(address).resolve();
             socket.connect(server, TIMEOUT_MS);
             socket.setSoTimeout(TIMEOUT_MS);
             try (SSLSocket encrypted = (SSLSocket)

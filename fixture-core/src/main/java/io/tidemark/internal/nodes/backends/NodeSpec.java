@@ -1,6 +1,7 @@
 package io.tidemark.internal.nodes.backends;
 
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.types.HostPort;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -70,8 +71,7 @@ public record NodeSpec(int nodeId, SortedMap<String, String> properties, long se
         return Arrays.stream(
                         properties.getOrDefault(BrokerConfigs.LISTENERS, "").split(","))
                 .filter(listener -> listener.contains(":"))
-                .map(listener -> Integer.valueOf(
-                        listener.substring(listener.lastIndexOf(':') + 1).strip()))
+                .map(HostPort::portOf)
                 .collect(Collectors.toSet());
     }
 }

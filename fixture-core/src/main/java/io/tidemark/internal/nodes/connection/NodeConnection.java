@@ -8,6 +8,7 @@ import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.RequestFrames;
 import io.tidemark.broker.protocol.ResponseFrames;
 import io.tidemark.broker.security.tls.TlsContext;
+import io.tidemark.broker.types.HostPort;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
@@ -15,7 +16,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLException;
@@ -69,19 +69,17 @@ public final class NodeConnection implements Closeable {
      * @param tls the configuration of TLS, or null for none
      */
     public static NodeConnection open(String address, int timeoutMs, @Nullable TlsContext tls) throws IOException {
-        int colon = address.lastIndexOf(':');
+        HostPort node = HostPort.parse(address);
         Socket socket = new Socket();
         try {
             socket.setTcpNoDelay(true);
-            String host = address.substring(0, colon);
-            int port = Integer.parseInt(address.substring(colon + 1));
-            socket.connect(new InetSocketAddress(host, port), timeoutMs);
+            socket.connect(node.resolve(), timeoutMs);
             socket.setSoTimeout(timeoutMs);
             if (tls == null) {
                 return new NodeConnection(socket, socket.getInputStream(), socket.getOutputStream());
             }
-            SSLSocket encrypted = (SSLSocket) tls.socketFactory().createSocket(socket, host, port, true);
-            encrypted.setSSLParameters(tls.newEngine(host, port).getSSLParameters());
+            SSLSocket encrypted = (SSLSocket) tls.socketFactory().createSocket(socket, node.host(), node.port(), true);
+            encrypted.setSSLParameters(tls.newEngine(node.host(), node.port()).getSSLParameters());
             encrypted.startHandshake();
             return new NodeConnection(encrypted, encrypted.getInputStream(), encrypted.getOutputStream());
         } catch (SSLException e) {

@@ -1,5 +1,6 @@
 package io.tidemark.internal.nodes.node;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.internal.content.layout.DeclaredListener;
 import io.tidemark.internal.content.layout.ListenerNames;
 import java.util.Collection;
@@ -24,7 +25,6 @@ import java.util.stream.Collectors;
 public record ClusterListeners(String main, SortedMap<String, String> bound, SortedMap<String, String> advertised) {
     public static final String HOST = DeclaredListener.LOOPBACK;
 
-    private static final int MAX_PORT = 65_535;
     /** A host name or an IPv6 address in brackets, and a port. */
     private static final Pattern ADDRESS = Pattern.compile("([^\\s:/,]+|\\[[0-9A-Fa-f:.]+]):[1-9][0-9]{0,4}");
 
@@ -35,17 +35,12 @@ public record ClusterListeners(String main, SortedMap<String, String> bound, Sor
 
     /** @throws IllegalArgumentException if no client could connect to the address */
     public static String checkedAddress(String address, String listener, int brokerId) {
-        if (!ADDRESS.matcher(address).matches() || portOf(address) > MAX_PORT) {
+        if (!ADDRESS.matcher(address).matches() || HostPort.tryParse(address).isEmpty()) {
             throw new IllegalArgumentException("Listener [" + listener + "] of broker " + brokerId
-                    + " cannot advertise [" + address + "]: give a host and a port from 1 to " + MAX_PORT
+                    + " cannot advertise [" + address + "]: give a host and a port from 1 to " + HostPort.MAX_PORT
                     + ", for example [localhost:19092]");
         }
         return address;
-    }
-
-    /** Returns the port of a {@code host:port}. */
-    public static int portOf(String address) {
-        return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1));
     }
 
     /** Returns listeners with the same hosts, each of which binds and advertises the next of some ports. */
@@ -55,8 +50,8 @@ public record ClusterListeners(String main, SortedMap<String, String> bound, Sor
         advertised.forEach((name, address) -> {
             int port = ports.getAsInt();
             String listening = Objects.requireNonNull(bound.get(name));
-            newBound.put(name, listening.substring(0, listening.lastIndexOf(':') + 1) + port);
-            newAdvertised.put(name, address.substring(0, address.lastIndexOf(':') + 1) + port);
+            newBound.put(name, HostPort.parse(listening).withPort(port).toString());
+            newAdvertised.put(name, HostPort.parse(address).withPort(port).toString());
         });
         return new ClusterListeners(main, newBound, newAdvertised);
     }
@@ -64,7 +59,7 @@ public record ClusterListeners(String main, SortedMap<String, String> bound, Sor
     /** Returns the hosts that the node advertises. */
     public Collection<String> advertisedHosts() {
         return advertised.values().stream()
-                .map(address -> address.substring(0, address.lastIndexOf(':')).replaceAll("[\\[\\]]", ""))
+                .map(address -> HostPort.parse(address).host())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -1,9 +1,9 @@
 package io.tidemark.spring.internal;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.internal.frameworks.InstanceContext;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.util.Collection;
@@ -113,19 +113,19 @@ final class KafkaRoutes {
 
     /** A file of the application may have the host, and the test only the port. A port at which nothing listens is a dummy. */
     private boolean isAtPortOfTest(String address) {
-        int colon = address.lastIndexOf(':');
-        String port = address.substring(colon + 1);
-        if (colon < 1
-                || !portsOfTest.contains(port)
+        HostPort server = HostPort.tryParse(address).orElse(null);
+        if (server == null
+                || server.host().isEmpty()
+                || !portsOfTest.contains(String.valueOf(server.port()))
                 || isOwn(address)
-                || InstanceContext.of(instance).isOfCluster(Integer.parseInt(port))) {
+                || InstanceContext.of(instance).isOfCluster(server.port())) {
             return false;
         }
         return listening.computeIfAbsent(address, first -> {
             try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-                socket.connect(new InetSocketAddress(address.substring(0, colon), Integer.parseInt(port)), CONNECT_MS);
+                socket.connect(server.resolve(), CONNECT_MS);
                 return true;
-            } catch (IOException | IllegalArgumentException e) {
+            } catch (IOException e) {
                 return false;
             }
         });

@@ -1,5 +1,6 @@
 package io.tidemark.spring.internal;
 
+import io.tidemark.broker.types.HostPort;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -186,11 +187,10 @@ final class RoutedDetails {
             return options;
         }
         String hosts = other.substring(other.indexOf("//") + 2);
-        int colon = hosts.lastIndexOf(':');
+        HostPort last = HostPort.parse(hosts);
         Object builder = Objects.requireNonNull(ByName.call(options, "mutate"));
-        ByName.call(
-                builder, "option", option(options, "HOST"), hosts.contains(",") ? hosts : hosts.substring(0, colon));
-        ByName.call(builder, "option", option(options, "PORT"), Integer.valueOf(hosts.substring(colon + 1)));
+        ByName.call(builder, "option", option(options, "HOST"), hosts.contains(",") ? hosts : last.host());
+        ByName.call(builder, "option", option(options, "PORT"), last.port());
         return Objects.requireNonNull(ByName.call(builder, "build"));
     }
 

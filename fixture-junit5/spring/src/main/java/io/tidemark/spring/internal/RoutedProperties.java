@@ -1,5 +1,6 @@
 package io.tidemark.spring.internal;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.internal.frameworks.ServiceUrls;
 import java.util.AbstractMap;
 import java.util.HashMap;
@@ -125,8 +126,9 @@ final class RoutedProperties {
         if (keys.size() == 1) {
             requested.put(uniform(keys.get(0)), other);
         } else {
-            requested.put(uniform(keys.get(0)), other.substring(0, other.lastIndexOf(':')));
-            requested.put(uniform(keys.get(1)), other.substring(other.lastIndexOf(':') + 1));
+            HostPort address = HostPort.parse(other);
+            requested.put(uniform(keys.get(0)), address.host());
+            requested.put(uniform(keys.get(1)), String.valueOf(address.port()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.spring.internal;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.internal.frameworks.InstanceContext;
 import io.tidemark.chaos.internal.frameworks.ServiceUrls;
 import java.net.InetSocketAddress;
@@ -64,11 +65,11 @@ public final class ServiceRoutes {
     }
 
     InetSocketAddress addressOf(String name, String host, int port) {
-        if (finalAddresses.contains(host + ":" + port)) {
+        if (finalAddresses.contains(new HostPort(host, port).toString())) {
             return InetSocketAddress.createUnresolved(host, port);
         }
         InetSocketAddress other = router.addressOf(name, host, port);
-        finalAddresses.add(other.getHostString() + ":" + other.getPort());
+        finalAddresses.add(HostPort.of(other).toString());
         return other;
     }
 
@@ -106,10 +107,7 @@ public final class ServiceRoutes {
             if (port == 0) {
                 throw noAddress(name);
             }
-            InetSocketAddress other = route.apply(host.group(1), port);
-            String otherHost = other.getHostString();
-            boolean needsBrackets = otherHost.contains(":") && !otherHost.startsWith("[");
-            others.add((needsBrackets ? "[" + otherHost + "]" : otherHost) + ":" + other.getPort());
+            others.add(HostPort.of(route.apply(host.group(1), port)).toString());
         }
         return parts.group("before") + String.join(",", others) + parts.group("after");
     }

@@ -1,5 +1,6 @@
 package io.tidemark.spring.internal;
 
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.internal.frameworks.InstanceContext;
 import java.util.LinkedHashMap;
@@ -47,6 +48,8 @@ final class TestProperties {
     private static boolean isCluster(Object value, InstanceContext outside) {
         return KafkaRoutes.addressesIn(value).stream()
                 .allMatch(address -> address.matches("[\\w.-]+:\\d{1,5}")
-                        && outside.isOfCluster(Integer.parseInt(address.substring(address.indexOf(':') + 1))));
+                        && HostPort.tryParse(address)
+                                .filter(one -> outside.isOfCluster(one.port()))
+                                .isPresent());
     }
 }

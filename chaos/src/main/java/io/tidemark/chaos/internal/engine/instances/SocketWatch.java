@@ -3,6 +3,7 @@ package io.tidemark.chaos.internal.engine.instances;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAddresses;
 import io.tidemark.ClusterNode;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.internal.engine.sockets.Peer;
 import io.tidemark.chaos.internal.engine.sockets.Reactions;
 import io.tidemark.chaos.internal.engine.sockets.SocketWrites;
@@ -34,7 +35,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,7 +61,6 @@ public final class SocketWatch implements AutoCloseable {
     private static final double MAX_CHANCE_OF_TASKS = 0.01;
 
     private static final Pattern OF_FIXTURE = Pattern.compile("(tidemark|exactly-once)-");
-    private static final Pattern HOST_AND_PORT = Pattern.compile("(.+):(\\d+)");
     private static final Pattern URL_PORT = Pattern.compile("https?://[^/]+:(\\d+)");
 
     private final Cluster cluster;
@@ -150,10 +149,8 @@ public final class SocketWatch implements AutoCloseable {
                         Stream.of(watched.adminConfig()
                                 .getOrDefault("bootstrap.servers", "")
                                 .split(",", -1)))
-                .map(HOST_AND_PORT::matcher)
-                .filter(Matcher::matches)
-                .forEach(address -> brokers.add(
-                        InetSocketAddress.createUnresolved(address.group(1), Integer.parseInt(address.group(2)))));
+                .flatMap(text -> HostPort.tryParse(text).stream())
+                .forEach(address -> brokers.add(InetSocketAddress.createUnresolved(address.host(), address.port())));
     }
 
     List<WatchedInstance> instances() {

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.engine.servers;
 
+import io.tidemark.broker.types.HostPort;
 import java.net.InetSocketAddress;
 import java.util.regex.Pattern;
 
@@ -18,7 +19,7 @@ final class Loopback {
 
     /** Returns true if the address is on this host. All names of the loopback interface are one host. */
     static boolean isOn(String host, InetSocketAddress address) {
-        return host.equalsIgnoreCase(address.getHostString())
+        return host.equalsIgnoreCase(HostPort.of(address).host())
                 || (!address.isUnresolved() && host.equals(address.getAddress().getHostAddress()))
                 || (NAMES.matcher(host).matches() && includes(address));
     }

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.engine.servers;
 
+import io.tidemark.broker.types.HostPort;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -24,15 +25,17 @@ public record NamedHosts(List<String> entries) {
     }
 
     public boolean includes(InetSocketAddress address) {
-        String port = ":" + address.getPort();
         return entries.stream()
-                .map(entry -> entry.endsWith(port) ? entry.substring(0, entry.length() - port.length()) : entry)
-                .anyMatch(host -> Loopback.isOn(host, address));
+                .map(entry -> HostPort.tryParse(entry)
+                        .filter(named -> named.port() == address.getPort())
+                        .orElse(new HostPort(entry, address.getPort())))
+                .anyMatch(named -> Loopback.isOn(named.host(), address));
     }
 
     /** Returns the option of the command line that names these servers too. */
     public String optionWith(List<InetSocketAddress> addresses) {
-        return Stream.concat(entries.stream(), addresses.stream().map(one -> one.getHostString() + ":" + one.getPort()))
+        return Stream.concat(entries.stream(), addresses.stream().map(one -> HostPort.of(one)
+                        .toString()))
                 .collect(Collectors.joining(",", "-D" + SETTING + "=", ""));
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.engine.sockets;
 
+import io.tidemark.broker.types.HostPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -57,6 +58,6 @@ public record Peer(String name, String address, int port) {
 
     @Override
     public String toString() {
-        return host() + ":" + port;
+        return new HostPort(host(), port).toString();
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.proxy.sql;
 
+import io.tidemark.broker.types.HostPort;
 import java.net.InetSocketAddress;
 import java.util.function.BiFunction;
 import java.util.regex.Matcher;
@@ -39,10 +40,7 @@ record UrlHosts(String name, int defaultPort, BiFunction<String, Integer, InetSo
     }
 
     String rerouted(String host, @Nullable String port) {
-        InetSocketAddress other = addressOf(host, port);
-        String otherHost = other.getHostString();
-        boolean needsBrackets = otherHost.contains(":") && !otherHost.startsWith("[");
-        return (needsBrackets ? "[" + otherHost + "]" : otherHost) + ":" + other.getPort();
+        return HostPort.of(addressOf(host, port)).toString();
     }
 
     /** Reroutes a host in the form {@code (host=a)(port=1)} or {@code (host=a,port=1)}, among other settings. */

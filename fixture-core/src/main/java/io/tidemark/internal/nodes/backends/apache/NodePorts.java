@@ -4,6 +4,7 @@ import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.BrokerConfig.ListenerConfig;
 import io.tidemark.broker.network.PortReservation;
 import io.tidemark.broker.types.Endpoint;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.internal.nodes.backends.NodeSpec;
 import java.io.Closeable;
 import java.io.IOException;
@@ -49,7 +50,7 @@ final class NodePorts implements Closeable {
 
     /** Returns the host and port at which the node itself listens. */
     String addressOf(ListenerConfig bound) {
-        return behindProxy.getOrDefault(bound.name(), bound.host() + ":" + bound.port());
+        return behindProxy.getOrDefault(bound.name(), new HostPort(bound.host(), bound.port()).toString());
     }
 
     /** Returns the configuration of the node behind its proxy. */
