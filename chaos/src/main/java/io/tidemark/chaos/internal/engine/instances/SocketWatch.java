@@ -21,6 +21,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +67,8 @@ public final class SocketWatch implements AutoCloseable {
     private final Cluster cluster;
     private final TestThreads tests = new TestThreads();
     private final List<WatchedInstance> instances = new CopyOnWriteArrayList<>();
+    private final ThreadOwners owners = new ThreadOwners(instances);
+    private final Map<ConcurrentRuns.Run, ThreadOwners> ownersInOtherRuns = new IdentityHashMap<>();
     private final List<Collection<Integer>> gatewayPorts = new CopyOnWriteArrayList<>();
     private final Set<Integer> fixturePorts = ConcurrentHashMap.newKeySet();
     private final Set<InetSocketAddress> routed = ConcurrentHashMap.newKeySet();
@@ -203,6 +206,9 @@ public final class SocketWatch implements AutoCloseable {
         List<Bypass> shown = new ArrayList<>();
         Map<Peer, Map<Writer, Writes>> ofSharedThreads = new LinkedHashMap<>();
         connections.forEach((connection, writes) -> {
+            if (writes.times.isEmpty()) {
+                return;
+            }
             if (isOfApplication(connection, writes)) {
                 shown.add(new Bypass(connection.peer(), connection.thread().name()));
             } else if (!tests.include(connection.thread())) {
@@ -236,7 +242,7 @@ public final class SocketWatch implements AutoCloseable {
         connections
                 .keySet()
                 .removeIf(connection -> !servers.getOrDefault(connection.peer(), true)
-                        && !ownersOf(connection.thread()).isEmpty());
+                        && !owners.of(connection.thread()).isEmpty());
         return List.copyOf(found.values());
     }
 
@@ -246,11 +252,15 @@ public final class SocketWatch implements AutoCloseable {
 
     /** Leaves out what a thread has written for an instance of any run. A pool in a static field outlives the instance that has started it. */
     private Writes afterItsInstance(Writer thread, Writes all) {
-        List<WatchedInstance> starters = Stream.concat(
-                        instances.stream(), concurrent.others().stream().flatMap(run -> run.instances().stream()))
-                .filter(instance -> instance.owns(thread))
+        List<WatchedInstance> starters = Stream.concat(owners.of(thread).stream(), startersInOtherRuns(thread))
                 .toList();
         return all.only(time -> starters.stream().allMatch(starter -> starter.hasEndedAt(time)));
+    }
+
+    private Stream<WatchedInstance> startersInOtherRuns(Writer thread) {
+        return concurrent.others().stream()
+                .map(run -> ownersInOtherRuns.computeIfAbsent(run, first -> new ThreadOwners(run.instances())))
+                .flatMap(ofRun -> ofRun.of(thread).stream());
     }
 
     /**
@@ -288,7 +298,7 @@ public final class SocketWatch implements AutoCloseable {
         starts.sort(Comparator.comparing(Start::time));
         for (Start start : starts) {
             instances.forEach(instance -> instance.onThread(start));
-            if (ownersOf(start.thread()).isEmpty()) {
+            if (instances.stream().noneMatch(instance -> instance.owns(start.thread()))) {
                 tests.onThread(start);
             }
         }
@@ -299,6 +309,11 @@ public final class SocketWatch implements AutoCloseable {
         // A Unix domain socket, such as that of Docker, has no port.
         if (peer.port() > 0 && !(fixturePorts.contains(peer.port()) && peer.isLocal())) {
             Writes writes = connections.computeIfAbsent(new Connection(write.thread(), peer), first -> new Writes());
+            if (owners.of(write.thread()).isEmpty()
+                    && startersInOtherRuns(write.thread()).anyMatch(starter -> !starter.hasEndedAt(write.time()))) {
+                // Keeps no times of the applications of other runs, which are most of all writes.
+                return;
+            }
             writes.times.add(write.time());
             if (write.isOfTask().getAsBoolean()) {
                 writes.ofTasks.add(write.time());
@@ -306,14 +321,10 @@ public final class SocketWatch implements AutoCloseable {
         }
     }
 
-    private List<WatchedInstance> ownersOf(Writer thread) {
-        return instances.stream().filter(instance -> instance.owns(thread)).toList();
-    }
-
     private boolean isOfApplication(Connection connection, Writes writes) {
-        List<WatchedInstance> owners = ownersOf(connection.thread());
+        List<WatchedInstance> starters = owners.of(connection.thread());
         Peer peer = connection.peer();
-        if (owners.isEmpty()) {
+        if (starters.isEmpty()) {
             // In the test itself, the application of a framework has the real address of each service.
             return isOfFramework
                     && clientsOfCluster.contains(connection.thread())
@@ -322,7 +333,7 @@ public final class SocketWatch implements AutoCloseable {
                     && !peer.isAmong(routed)
                     && writes.times.stream().anyMatch(this::hasInputInTestAt);
         }
-        return owners.stream()
+        return starters.stream()
                 .anyMatch(owner ->
                         !owner.mayReach(peer, routed) && writes.times.stream().anyMatch(owner::isRunningAt));
     }

@@ -6,10 +6,13 @@ import io.tidemark.chaos.internal.proxy.InstanceThreads;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The threads that run tests, and those that these start while the sockets are watched. Created in the thread of a test. */
 final class TestThreads {
+    private static final Pattern NUMBER = Pattern.compile("\\d+$");
+
     private final long ownId = Thread.currentThread().getId();
     private final String pool = poolOf(Thread.currentThread().getName());
     private final Map<Long, Start> starts = new HashMap<>();
@@ -21,7 +24,7 @@ final class TestThreads {
 
     /** The threads of one pool differ in the number at the end of their names. */
     private static String poolOf(String thread) {
-        return thread.replaceFirst("\\d+$", "#");
+        return NUMBER.matcher(thread).replaceFirst("#");
     }
 
     static boolean areOfOnePool(Writer one, Writer other) {

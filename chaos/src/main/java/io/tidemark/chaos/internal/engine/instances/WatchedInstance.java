@@ -131,14 +131,22 @@ public final class WatchedInstance {
     /** The threads of the JDK's HTTP client inherit nothing, so the client belongs to whoever has started its selector. */
     void onThread(Start start) {
         Matcher selector = HTTP_SELECTOR.matcher(start.thread().name());
+        if (!selector.matches()) {
+            return;
+        }
         boolean isOfStart = start.parent().id() == starterId
                 && start.time().isAfter(created)
                 && !earlierThreads.contains(start.thread().id())
                 && (start.time().isBefore(from)
                         || threadsAtStart.contains(start.thread().name()));
-        if (selector.matches() && (isOfStart || owns(start.parent()))) {
+        if (isOfStart || owns(start.parent())) {
             httpClients.add(selector.group(1));
         }
+    }
+
+    /** Returns true for a thread whose owner is known only when {@link #onThread} has seen the start of its selector. */
+    static boolean mayBeClaimedLater(Writer thread) {
+        return thread.name().startsWith("HttpClient-");
     }
 
     boolean owns(Writer thread) {
