@@ -222,6 +222,11 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
      *   <li>If a truncation has removed records that the commit stands for, it counts from where the consumer goes back to.
      *   <li>The lag is unknown while one of these partitions has no leader, or the group has no coordinator. That never passes.
      * </ul>
+     *
+     * <p>After such a truncation, and until the group commits again, the lag counts from the point of the truncation if the commit has
+     * the leader epoch of a lost record, or if the consumer that has read that record is still there. If the commit has no leader epoch
+     * and is beyond the log end, it counts from the log start, unless the group was seen to use {@code auto.offset.reset=latest}. The
+     * same holds for {@link ClusterAssert#isQuiet}.
      */
     public GroupAssert hasNoLag() {
         return hasLag(0);

@@ -33,6 +33,36 @@ import org.jspecify.annotations.Nullable;
  * Path page = Evidence.of(cluster, "OrdersTest.ordersAreKept", failure).writeTo(Path.of("target", "tidemark"));
  * }</pre>
  *
+ * <h2>Which causes are shown</h2>
+ *
+ * <p>A cause is shown only if it fits the kind of failure and is linked to the failed assertion. The closest link comes first: the
+ * record, the topic, a client that has touched one of these, and the input of the test. If the missing record is found in one topic, the
+ * test's input to other topics does not count. An assertion of another library names no topic, so each topic that the test has written
+ * or read counts as its input. These rules leave out further causes:
+ *
+ * <ul>
+ *   <li>If the records have arrived and only a value differs, a cause must be able to change a value, as the old state of a Streams
+ *       application can, or be about a record whose value the failure shows.
+ *   <li>Harm to the records of another topic does not count if nobody reads that topic, while other input of the test is read.
+ *   <li>A logged error that names no record belongs to the last delivery before it. If several consumers have just got records, the name
+ *       of its thread or a value in its text must single one out.
+ *   <li>The state in which an earlier test has left a partition counts only if this test has used the topic and may lack records, or if
+ *       the failure is about offsets or replicas.
+ * </ul>
+ *
+ * <p>The causes have these limits:
+ *
+ * <ul>
+ *   <li><b>Tidemark cannot know which errors you provoke.</b> If the application logs an error and then processes later records, that
+ *       error is listed last. An error at the last record is listed first.
+ *   <li><b>An error belongs to the test whose thread has started the application.</b> This keeps parallel tests apart. If parallel tests
+ *       share one application, each of them gets its errors. Errors from an older thread pool or an asynchronous logger may be missing.
+ *   <li><b>A broker does not see into a client.</b> A record that was sent to a consumer may not have reached the application. To tell a
+ *       test that did not wait from a consumer that is stuck, Tidemark watches the clients for up to 2.5 s after the failure.
+ *   <li><b>Two listeners that share a {@code group.id} by mistake look like two instances of one listener,</b> if their client ids
+ *       differ only in a number. Give each listener its own {@code client.id}, and the member without a partition is reported.
+ * </ul>
+ *
  * @param title the title of the page, for example the name of the test
  * @param description the cluster and all partitions, in several lines
  * @param events the history of the cluster, in chronological order
