@@ -68,11 +68,23 @@ public final class GeneralRules {
             "Use " + REFLECTION.instead() + " instead: " + REFLECTION.reason(),
             REFLECTION::violationsIn);
 
+    private static final Ban HTTP_SERVERS = Ban.ofTypes(
+            "the JDK's HTTP server",
+            "it refuses the requests of foreign web pages",
+            "io.tidemark.internal.support.http.GuardedServer",
+            "com.sun.net.httpserver.HttpServer",
+            "com.sun.net.httpserver.HttpsServer");
+
+    public static final CodeRule GUARDED_HTTP = CodeRule.ofClasses(
+            "only one class uses " + HTTP_SERVERS.name(),
+            "Use " + HTTP_SERVERS.instead() + " instead: " + HTTP_SERVERS.reason(),
+            type -> type.getName().equals(HTTP_SERVERS.instead()) ? List.of() : HTTP_SERVERS.violationsIn(type));
+
     public static final CodeRule CONSTRUCTOR_PARAMETERS = Sizes.constructors(8);
     public static final CodeRule NO_PACKAGE_CYCLES = PackageCycles.rule();
 
-    static final List<CodeRule> ALL =
-            List.of(NULL_MARKED, NO_STATIC_STATE, NO_REFLECTION, CONSTRUCTOR_PARAMETERS, NO_PACKAGE_CYCLES);
+    static final List<CodeRule> ALL = List.of(
+            NULL_MARKED, NO_STATIC_STATE, NO_REFLECTION, GUARDED_HTTP, CONSTRUCTOR_PARAMETERS, NO_PACKAGE_CYCLES);
 
     private GeneralRules() {}
 

@@ -38,6 +38,7 @@ class GeneralRulesTest {
                 Arguments.of(GeneralRules.NO_STATIC_STATE, "KeepsStaticState.NEXT_ID is static, and its type"),
                 Arguments.of(GeneralRules.NO_STATIC_STATE, "KeepsStaticState.CACHE is static, and its type"),
                 Arguments.of(GeneralRules.NO_REFLECTION, "LooksUpByName.find"),
+                Arguments.of(GeneralRules.GUARDED_HTTP, "ServesHttp.create"),
                 Arguments.of(GeneralRules.CONSTRUCTOR_PARAMETERS, "TakesManyArguments.<init>"),
                 Arguments.of(GeneralRules.NO_PACKAGE_CYCLES, "Cycle detected"),
                 Arguments.of(Reachability.from(PACKAGE + ".program.Program"), "refers to OnlyForTests"));
