@@ -1,6 +1,7 @@
 package io.tidemark.junit5;
 
 import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.junit5.internal.manners.RunSettings;
 import io.tidemark.junit5.internal.repeat.MethodChecks;
 import io.tidemark.junit5.internal.repeat.Repetitions;
@@ -15,8 +16,15 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** The habits of the clusters and the search for near misses, for one test that has asked for any of them. */
-final class TestChecks {
+/**
+ * The habits of the clusters and the search for near misses, for one test that has asked for any of them.
+ *
+ * @hidden
+ */
+@ApiStatus.Internal
+@org.jetbrains.annotations.ApiStatus.Internal
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
+public final class TestChecks {
     private static final Namespace NAMESPACE = Namespace.create(TestChecks.class);
 
     private TestChecks() {}
@@ -42,7 +50,8 @@ final class TestChecks {
         checks.around(clusters, method);
     }
 
-    private static Set<Habit> habitsOf(ExtensionContext test) {
+    /** Returns the habits of the run, without those that {@link WithoutHabits} spares the test or a class around it. */
+    public static Set<Habit> habitsOf(ExtensionContext test) {
         Set<Habit> habits =
                 Habit.parse(test.getConfigurationParameter(Habit.PROPERTY).orElse(""));
         for (ExtensionContext context = test;

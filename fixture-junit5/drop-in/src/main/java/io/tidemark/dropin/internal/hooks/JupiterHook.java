@@ -6,7 +6,7 @@ import io.tidemark.dropin.internal.fixtures.ObservedTest;
 import io.tidemark.dropin.internal.fixtures.StandIn;
 import io.tidemark.dropin.internal.fixtures.StandIns;
 import io.tidemark.junit5.Replays;
-import io.tidemark.junit5.WithoutHabits;
+import io.tidemark.junit5.TestChecks;
 import io.tidemark.junit5.internal.manners.RunSettings;
 import io.tidemark.junit5.internal.nested.ClientsLoader;
 import io.tidemark.junit5.internal.repeat.MethodChecks;
@@ -15,7 +15,6 @@ import io.tidemark.junit5.internal.report.FailureEvidence;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.NearMisses;
 import java.lang.reflect.Method;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,6 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
-import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
 /** An extension of every test of Jupiter. It gives those with a replaced fixture evidence, manners and near misses. */
@@ -102,7 +100,7 @@ public final class JupiterHook
 
     private void withChecks(Invocation<@Nullable Void> invocation, ExtensionContext context) throws Throwable {
         Replays.beforeMethod(context, () -> StandIn.clusters(StandIns.ofTest(context.getRequiredTestClass())));
-        Set<Habit> habits = habitsOf(context);
+        Set<Habit> habits = TestChecks.habitsOf(context);
         NearMisses nearMisses = new RunSettings(context::getConfigurationParameter).nearMisses();
         if (habits.isEmpty() && nearMisses == NearMisses.IGNORE && !StandIns.isRepetition()) {
             invocation.proceed();
@@ -196,18 +194,5 @@ public final class JupiterHook
             ofRepetitions = ClientsLoader.copyOf(JupiterHook.class.getClassLoader());
         }
         return ofRepetitions;
-    }
-
-    private static Set<Habit> habitsOf(ExtensionContext test) {
-        Set<Habit> habits =
-                Habit.parse(test.getConfigurationParameter(Habit.PROPERTY).orElse(""));
-        for (ExtensionContext at = test;
-                at != null && !habits.isEmpty();
-                at = at.getParent().orElse(null)) {
-            AnnotationSupport.findAnnotation(at.getElement(), WithoutHabits.class)
-                    .map(without -> without.value().length == 0 ? Habit.values() : without.value())
-                    .ifPresent(spared -> habits.removeAll(Arrays.asList(spared)));
-        }
-        return habits;
     }
 }

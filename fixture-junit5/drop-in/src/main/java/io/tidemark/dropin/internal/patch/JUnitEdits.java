@@ -1,6 +1,7 @@
 package io.tidemark.dropin.internal.patch;
 
 import java.util.List;
+import java.util.function.Consumer;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -19,23 +20,25 @@ public final class JUnitEdits {
      * gets a default extension again, which Jupiter skips.
      */
     public static Patch.Edit defaultExtension(String extension) {
+        return beforeReturn("createRegistryWithDefaultExtensions", code -> {
+            code.visitInsn(Opcodes.DUP);
+            loadClass(code, extension);
+            code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, REGISTRY, "registerExtension", "(Ljava/lang/Class;)V", false);
+        });
+    }
+
+    /** Inserts code at each return of a method, where the returned object is on top of the stack. */
+    private static Patch.Edit beforeReturn(String method, Consumer<MethodVisitor> insertion) {
         return new Patch.Edit(
-                List.of("createRegistryWithDefaultExtensions()"),
-                (name, descriptor, access, code, matched) -> !name.equals("createRegistryWithDefaultExtensions")
+                List.of(method + "()"),
+                (name, descriptor, access, code, matched) -> !name.equals(method)
                         ? code
                         : new MethodVisitor(Opcodes.ASM9, code) {
                             @Override
                             public void visitInsn(int opcode) {
                                 if (opcode == Opcodes.ARETURN) {
                                     matched.add(name + "()");
-                                    code.visitInsn(Opcodes.DUP);
-                                    loadClass(code, extension);
-                                    code.visitMethodInsn(
-                                            Opcodes.INVOKEVIRTUAL,
-                                            REGISTRY,
-                                            "registerExtension",
-                                            "(Ljava/lang/Class;)V",
-                                            false);
+                                    insertion.accept(code);
                                 }
                                 super.visitInsn(opcode);
                             }
@@ -84,32 +87,17 @@ public final class JUnitEdits {
 
     /** Lets {@code ParentRunner.classBlock} of JUnit 4 return {@code Wrapper.aroundClass(statement, description)}. */
     public static Patch.Edit aroundEachClass(String wrapper) {
-        return new Patch.Edit(
-                List.of("classBlock()"),
-                (name, descriptor, access, code, matched) -> !name.equals("classBlock")
-                        ? code
-                        : new MethodVisitor(Opcodes.ASM9, code) {
-                            @Override
-                            public void visitInsn(int opcode) {
-                                if (opcode == Opcodes.ARETURN) {
-                                    matched.add(name + "()");
-                                    code.visitVarInsn(Opcodes.ALOAD, 0);
-                                    code.visitMethodInsn(
-                                            Opcodes.INVOKEVIRTUAL,
-                                            "org/junit/runner/Runner",
-                                            "getDescription",
-                                            "()Lorg/junit/runner/Description;",
-                                            false);
-                                    code.visitMethodInsn(
-                                            Opcodes.INVOKESTATIC,
-                                            wrapper.replace('.', '/'),
-                                            "aroundClass",
-                                            OF_TEST + ")" + STATEMENT,
-                                            false);
-                                }
-                                super.visitInsn(opcode);
-                            }
-                        });
+        return beforeReturn("classBlock", code -> {
+            code.visitVarInsn(Opcodes.ALOAD, 0);
+            code.visitMethodInsn(
+                    Opcodes.INVOKEVIRTUAL,
+                    "org/junit/runner/Runner",
+                    "getDescription",
+                    "()Lorg/junit/runner/Description;",
+                    false);
+            code.visitMethodInsn(
+                    Opcodes.INVOKESTATIC, wrapper.replace('.', '/'), "aroundClass", OF_TEST + ")" + STATEMENT, false);
+        });
     }
 
     /** Turns each call {@code target.method(arguments)} of an interface into {@code Hook.method(target, arguments)}. */
