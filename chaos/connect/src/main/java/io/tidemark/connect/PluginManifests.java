@@ -1,12 +1,11 @@
 package io.tidemark.connect;
 
+import io.tidemark.internal.support.names.Supertypes;
 import java.io.IOException;
 import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Writes service loader manifests (KIP-898), with which a worker finds plugins without a slow scan of all classes. */
 final class PluginManifests {
@@ -26,7 +25,7 @@ final class PluginManifests {
     static void requirePlugin(Class<?> plugin) {
         if (!Modifier.isPublic(plugin.getModifiers())
                 || Modifier.isAbstract(plugin.getModifiers())
-                || TYPES.stream().noneMatch(type -> isSubtype(plugin, type))) {
+                || TYPES.stream().noneMatch(type -> Supertypes.include(plugin, type))) {
             throw new IllegalArgumentException("[" + plugin.getName()
                     + "] is no plugin of Kafka Connect; expected a public, concrete subtype of one of " + TYPES);
         }
@@ -39,16 +38,9 @@ final class PluginManifests {
             Files.write(
                     services.resolve(type),
                     plugins.stream()
-                            .filter(plugin -> isSubtype(plugin, type))
+                            .filter(plugin -> Supertypes.include(plugin, type))
                             .map(Class::getName)
                             .toList());
         }
-    }
-
-    private static boolean isSubtype(@Nullable Class<?> plugin, String type) {
-        return plugin != null
-                && (plugin.getName().equals(type)
-                        || isSubtype(plugin.getSuperclass(), type)
-                        || Stream.of(plugin.getInterfaces()).anyMatch(parent -> isSubtype(parent, type)));
     }
 }

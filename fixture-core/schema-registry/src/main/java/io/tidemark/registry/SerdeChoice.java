@@ -1,12 +1,11 @@
 package io.tidemark.registry;
 
+import io.tidemark.internal.support.names.Supertypes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses a serializer or deserializer of Confluent or Apicurio for a type. All of them are optional, so they are known
@@ -47,8 +46,8 @@ record SerdeChoice(Class<?> type, String setting) {
         // Confluent's serializers do this by default.
         Map<String, String> register = Map.of("apicurio.registry.auto-register", "true");
         Map<String, String> returnClass = typeAs("apicurio.registry.deserializer." + part + ".return-class");
-        if (inherits(type, "org.apache.avro.generic.GenericContainer")) {
-            String isSpecific = String.valueOf(inherits(type, "org.apache.avro.specific.SpecificRecord"));
+        if (Supertypes.include(type, "org.apache.avro.generic.GenericContainer")) {
+            String isSpecific = String.valueOf(Supertypes.include(type, "org.apache.avro.specific.SpecificRecord"));
             return List.of(
                     new Serde(CONFLUENT + "KafkaAvro", Map.of(), Map.of("specific.avro.reader", isSpecific)),
                     new Serde(
@@ -56,7 +55,7 @@ record SerdeChoice(Class<?> type, String setting) {
                             register,
                             Map.of("apicurio.registry.use-specific-avro-reader", isSpecific)));
         }
-        if (inherits(type, "com.google.protobuf.Message")) {
+        if (Supertypes.include(type, "com.google.protobuf.Message")) {
             return List.of(
                     new Serde(
                             CONFLUENT + "protobuf.KafkaProtobuf",
@@ -78,12 +77,5 @@ record SerdeChoice(Class<?> type, String setting) {
         boolean isAnyMessage = List.of("com.google.protobuf.Message", "com.google.protobuf.DynamicMessage")
                 .contains(type.getName());
         return isAnyMessage ? Map.of() : Map.of(name, type.getName());
-    }
-
-    private static boolean inherits(@Nullable Class<?> type, String name) {
-        return type != null
-                && (type.getName().equals(name)
-                        || inherits(type.getSuperclass(), name)
-                        || Stream.of(type.getInterfaces()).anyMatch(parent -> inherits(parent, name)));
     }
 }

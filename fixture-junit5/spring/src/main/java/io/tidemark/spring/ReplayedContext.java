@@ -6,6 +6,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.internal.frameworks.SharedRun;
 import io.tidemark.chaos.internal.frameworks.TestApplication;
+import io.tidemark.internal.support.names.Supertypes;
 import io.tidemark.spring.internal.ByName;
 import io.tidemark.spring.internal.ContextIdentity;
 import io.tidemark.spring.internal.ServiceBeans;
@@ -90,8 +91,7 @@ record ReplayedContext(Class<?> testClass, ConfigurableApplicationContext contex
     }
 
     private static boolean isOfR2dbc(Object bean) {
-        return ByName.supertypesOf(bean.getClass())
-                .anyMatch(type -> type.getName().equals("io.r2dbc.spi.ConnectionFactory"));
+        return Supertypes.include(bean.getClass(), "io.r2dbc.spi.ConnectionFactory");
     }
 
     /** Adds, with a login for JDBC, the database that Spring Boot reaches with R2DBC. */

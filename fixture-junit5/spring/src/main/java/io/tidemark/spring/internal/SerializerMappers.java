@@ -1,6 +1,7 @@
 package io.tidemark.spring.internal;
 
 import io.tidemark.clients.LocalClients.JsonWriter;
+import io.tidemark.internal.support.names.Supertypes;
 import io.tidemark.state.ReplicaRecord;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -133,11 +134,11 @@ final class SerializerMappers {
     }
 
     private static boolean isMapper(Class<?> type) {
-        return ByName.supertypesOf(type).map(Class::getName).anyMatch(MAPPERS::contains);
+        return Supertypes.of(type).map(Class::getName).anyMatch(MAPPERS::contains);
     }
 
     private static Stream<Field> fieldsOf(Class<?> type) {
-        return ByName.supertypesOf(type)
+        return Supertypes.of(type)
                 .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
                 .filter(Field::trySetAccessible);
     }
