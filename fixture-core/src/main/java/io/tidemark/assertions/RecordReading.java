@@ -11,6 +11,7 @@ import io.tidemark.internal.modules.RegistryAccess;
 import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.json.JsonForms;
 import io.tidemark.internal.support.json.ObjectReading;
+import io.tidemark.internal.support.names.Supertypes;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.io.CharConversionException;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Deserializes the records of a topic for one assertion. Each record is deserialized once, however long the wait is. */
@@ -92,7 +92,7 @@ final class RecordReading<K, V> implements AutoCloseable {
         if (type == String.class) {
             return (topic, record, bytes) -> textOf(record, isKey);
         }
-        if (OF_KAFKA.contains(type) || needsDeserializer(type)) {
+        if (OF_KAFKA.contains(type) || Supertypes.of(type).map(Class::getName).anyMatch(OF_DESERIALIZERS::contains)) {
             // This call explains what to do if kafka-clients is missing.
             cluster.clients();
             return KafkaReaders.of(
@@ -143,13 +143,6 @@ final class RecordReading<K, V> implements AutoCloseable {
     private static String loss(Set<String> fields) {
         return "the fields " + Difference.shown(fields)
                 + " have values in the JSON, but stay empty in the object. Give the class their names with @JsonNaming or @JsonProperty, or pass your own deserializer: records(RecordDeserializer.of(key, value))";
-    }
-
-    private static boolean needsDeserializer(@Nullable Class<?> type) {
-        return type != null
-                && (OF_DESERIALIZERS.contains(type.getName())
-                        || needsDeserializer(type.getSuperclass())
-                        || Stream.of(type.getInterfaces()).anyMatch(RecordReading::needsDeserializer));
     }
 
     /** Returns UTF-8 as text, and data with a schema as JSON. */

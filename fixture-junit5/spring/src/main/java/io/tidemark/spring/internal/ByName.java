@@ -1,5 +1,6 @@
 package io.tidemark.spring.internal;
 
+import io.tidemark.internal.support.names.Supertypes;
 import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -30,7 +31,7 @@ public final class ByName {
 
     /** Returns the simple names of all interfaces of an object. */
     public static Set<String> interfacesOf(Object object) {
-        return supertypesOf(object.getClass())
+        return Supertypes.of(object.getClass())
                 .filter(Class::isInterface)
                 .map(ByName::simpleName)
                 .collect(Collectors.toSet());
@@ -38,20 +39,13 @@ public final class ByName {
 
     /** Returns the simple names of all classes and interfaces of an object. */
     static Set<String> typesOf(Object object) {
-        return supertypesOf(object.getClass()).map(ByName::simpleName).collect(Collectors.toSet());
+        return Supertypes.of(object.getClass()).map(ByName::simpleName).collect(Collectors.toSet());
     }
 
     /** Unlike {@code getSimpleName}, this loads no enclosing class, which may need a missing library. */
     private static String simpleName(Class<?> type) {
         String name = type.getName();
         return name.substring(Math.max(name.lastIndexOf('.'), name.lastIndexOf('$')) + 1);
-    }
-
-    /** Returns a type and all that it extends or implements. */
-    public static Stream<Class<?>> supertypesOf(Class<?> type) {
-        Stream<Class<?>> direct =
-                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
-        return Stream.concat(Stream.of(type), direct.flatMap(ByName::supertypesOf));
     }
 
     /** Returns a new map of the beans that a context has created. It has a {@code FactoryBean} itself, and not its product. */

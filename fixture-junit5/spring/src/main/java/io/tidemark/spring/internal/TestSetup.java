@@ -6,6 +6,7 @@ import io.tidemark.chaos.internal.frameworks.SharedRun;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.support.failures.CauseChain;
+import io.tidemark.internal.support.names.Supertypes;
 import io.tidemark.state.GroupState;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -76,7 +77,7 @@ public final class TestSetup implements SharedRun.Part {
         this.servers = ByName.singletonsOf(own);
         servers.values()
                 .removeIf(bean ->
-                        ByName.supertypesOf(bean.getClass()).map(Class::getName).noneMatch(SERVERS.asMatchPredicate()));
+                        Supertypes.of(bean.getClass()).map(Class::getName).noneMatch(SERVERS.asMatchPredicate()));
         for (String name : StringUtils.tokenizeToStringArray(shared, ",")) {
             if (!own.containsBean(name)) {
                 throw new IllegalArgumentException("tidemark.shared must list names of beans, but the context of "
