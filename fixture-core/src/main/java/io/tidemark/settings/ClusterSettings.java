@@ -9,7 +9,9 @@ import io.tidemark.broker.acl.ResourceType;
 import io.tidemark.broker.acl.StandardAuthorizer;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.TieringConfigs;
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.internal.content.layout.ListenerNames;
 import io.tidemark.internal.content.security.AclSpec;
@@ -240,7 +242,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
         @Override
         public String of(int brokerId, String address) {
             String advertised = text.replace("{id}", Integer.toString(brokerId));
-            return advertised.replaceFirst(":0$", address.substring(address.lastIndexOf(':')));
+            return advertised.replaceFirst(":0$", ":" + HostPort.portOf(address));
         }
     }
 
@@ -462,7 +464,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
         NodeCounts nodes = new NodeCounts(brokers, controllers, combined).completedBy(given, protocol, source);
         Map<String, String> onHost = given.image().onHost(config, nodes.brokers(), protocol);
         SortedMap<String, String> all = FixtureDefaults.forBrokers(nodes.brokers());
-        if (Boolean.parseBoolean(config.get(TieringConfigs.ENABLE))) {
+        if (BooleanSetting.isTrue(config.get(TieringConfigs.ENABLE))) {
             all.putAll(FixtureDefaults.forTieredStorage(nodes.brokers()));
         }
         all.putAll(backend.defaults());

@@ -3,6 +3,7 @@ package io.tidemark.containers;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.faults.event.NodeListener;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.internal.nodes.backends.BackendNode;
 import io.tidemark.internal.nodes.backends.NodeRunner;
 import io.tidemark.internal.nodes.backends.NodeSpec;
@@ -80,7 +81,7 @@ final class ContainerNodes implements NodeRunner {
         NodeSpec spec = TokenKeys.copy(files.addNode(declared, config.metadataLogDir()), files);
         ProcessNode node = new ProcessNode(
                 name,
-                spec.listeningAt((boundName, address) -> ANY_HOST + address.substring(address.lastIndexOf(':'))),
+                spec.listeningAt((boundName, address) -> ANY_HOST + ":" + HostPort.portOf(address)),
                 (setup, lineListener) -> {
                     NodeContainer container =
                             new NodeContainer(new ContainerRecipe(name, options, spec, files), routes);

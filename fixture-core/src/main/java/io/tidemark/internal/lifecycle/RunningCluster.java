@@ -7,6 +7,7 @@ import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Resource;
 import io.tidemark.broker.faults.control.NodeReport;
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.errors.ClusterException;
@@ -160,7 +161,7 @@ public final class RunningCluster {
 
     private void bringUp() {
         security.warnOfMissingLibraries();
-        if (Boolean.parseBoolean(spec.config().get(TieringConfigs.ENABLE))
+        if (BooleanSetting.isTrue(spec.config().get(TieringConfigs.ENABLE))
                 && !spec.config().containsKey(PluginConfigs.REMOTE_STORE)) {
             // Apache Kafka has no default store.
             control.require(Capability.TIERED_STORAGE);

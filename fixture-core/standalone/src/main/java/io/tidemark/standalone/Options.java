@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterHabits;
 import io.tidemark.ClusterPage;
 import io.tidemark.broker.text.UserText;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.internal.content.layout.DeclaredLayout;
 import io.tidemark.registry.RegistrySpec;
 import io.tidemark.registry.SchemaRegistry;
@@ -62,7 +63,6 @@ record Options(
 
     private static final Set<String> WITHOUT_VALUE = Set.of("--page", "--stop-with-input");
     private static final String LOOPBACK = "127.0.0.1";
-    private static final int MAX_PORT = 65_535;
 
     /** @throws IllegalArgumentException if an option is unknown, incomplete or has an invalid value */
     static Options parse(List<String> arguments) {
@@ -155,15 +155,15 @@ record Options(
     }
 
     private static void publish(Cluster.Builder cluster, List<PublishedAddress> published, String value) {
-        int colon = value.lastIndexOf(':');
-        if (colon < 1) {
-            throw new IllegalArgumentException("Option --publish has the value [" + value
-                    + "]; expected a host and a port, for example [localhost:9092]");
-        }
+        HostPort first = HostPort.tryParse(UserText.strip(value))
+                .filter(address -> !address.host().isEmpty())
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "Option --publish has the value [" + value + "]; expected a host and a port from 0 to "
+                                + HostPort.MAX_PORT + ", for example [localhost:9092]"));
         PublishedAddress address = new PublishedAddress(
                 "PUBLISHED" + (published.size() + 1),
-                value.substring(0, colon),
-                port("--publish " + value, value.substring(colon + 1)),
+                first.host(),
+                first.port(),
                 DeclaredLayout.firstBrokerId(cluster.spec().config(), 1));
         published.add(address);
         cluster.advertisedListener(address.listener(), (brokerId, own) -> address.of(brokerId));
@@ -187,9 +187,9 @@ record Options(
 
     private static int port(String option, String value) {
         int port = number(option, value);
-        if (port < 0 || port > MAX_PORT) {
-            throw new IllegalArgumentException(
-                    "Option " + option + " has the value [" + value + "]; expected a port from 0 to " + MAX_PORT);
+        if (port < 0 || port > HostPort.MAX_PORT) {
+            throw new IllegalArgumentException("Option " + option + " has the value [" + value
+                    + "]; expected a port from 0 to " + HostPort.MAX_PORT);
         }
         return port;
     }

@@ -2,6 +2,7 @@ package io.tidemark.standalone;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.faults.event.NodeListener;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.internal.nodes.backends.BackendNode;
 import io.tidemark.internal.nodes.backends.InProcessBackend;
 import io.tidemark.internal.nodes.backends.NodeRunner;
@@ -22,7 +23,7 @@ record PublishedAddress(String listener, String host, int port, int firstId) {
 
     /** Returns the address that a broker advertises. */
     String of(int brokerId) {
-        return host + ":" + portOf(brokerId);
+        return new HostPort(host, portOf(brokerId)).toString();
     }
 
     private int portOf(int brokerId) {

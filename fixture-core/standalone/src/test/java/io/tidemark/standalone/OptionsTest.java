@@ -65,7 +65,7 @@ class OptionsTest {
             --broker 3              | Unknown option [--broker]
             --http-port 70000       | expected a port from 0 to 65535
             --publish kafka         | Option --publish has the value [kafka]; expected a host and a port
-            --publish kafka:x       | Option --publish kafka:x has the value [x]; expected a whole number
+            --publish kafka:x       | Option --publish has the value [kafka:x]; expected a host and a port
             --topic a:b             | Option --topic a:b has the value [b]; expected a whole number
             --topic a:1:1:1         | expected a name, a number of partitions and a number of replicas
             --schema-registry-security PLAIN | needs a registry: add --schema-registry PORT

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.tidemark.broker.network.BusyPorts;
 import io.tidemark.broker.network.PortReservation;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.internal.support.waiting.Deadline;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -61,7 +62,7 @@ public final class GuardedServer implements AutoCloseable {
         threads = pool.apply(task -> new Thread(task, threadName));
         server.setExecutor(threads);
         String shown = address.getAddress().isAnyLocalAddress() ? "localhost" : host;
-        url = (tls == null ? "http://" : "https://") + (shown.contains(":") ? "[" + shown + "]" : shown) + ":" + port();
+        url = (tls == null ? "http://" : "https://") + new HostPort(shown, port());
     }
 
     private static HttpServer https(SSLContext tls) throws IOException {

@@ -3,7 +3,7 @@ package io.tidemark.junit5.internal.report;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.RunningTests;
-import io.tidemark.broker.text.UserText;
+import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.explain.causes.CollectedEvidence;
 import io.tidemark.internal.explain.causes.FailedAssertions;
@@ -47,6 +47,7 @@ public final class FailureEvidence implements Consumer<Cluster> {
     private final Supplier<EvidenceName> name;
     private final Function<String, Optional<String>> settings;
     private final Consumer<Path> attachments;
+    private final boolean addsCause;
     private final List<BooleanSupplier> lateFailures = new CopyOnWriteArrayList<>();
     private final Map<Cluster, CollectedEvidence> beforeEnd = new ConcurrentHashMap<>();
     private final List<Cluster> closed = new CopyOnWriteArrayList<>();
@@ -61,6 +62,7 @@ public final class FailureEvidence implements Consumer<Cluster> {
             Supplier<EvidenceName> name, Function<String, Optional<String>> settings, Consumer<Path> attachments) {
         this.name = name;
         this.settings = settings;
+        this.addsCause = BooleanSetting.parse(MESSAGE, settings.apply(MESSAGE).orElse("true"));
         this.attachments = attachments;
     }
 
@@ -224,15 +226,13 @@ public final class FailureEvidence implements Consumer<Cluster> {
 
     /** Returns the failure to report: with its cause in the message, unless the run has turned that off. */
     public Throwable withCause(Throwable failure) {
-        boolean isWanted = settings.apply(MESSAGE)
-                .map(UserText::strip)
-                .map(Boolean::parseBoolean)
-                .orElse(true);
         Optional<String> known = cause;
         cause = Optional.empty();
         // The report on a repetition quotes what the test itself has said.
         boolean isRepetition = settings.apply(NestedInvocation.IS_REPETITION).isPresent();
-        return isWanted && !isRepetition && known.isPresent() ? FailureCopy.withMessage(failure, known.get()) : failure;
+        return addsCause && !isRepetition && known.isPresent()
+                ? FailureCopy.withMessage(failure, known.get())
+                : failure;
     }
 
     private CollectedEvidence collect(Cluster cluster, @Nullable Throwable failure) {

@@ -9,9 +9,6 @@ import java.io.InputStream;
 
 /** Reads the body of a request. */
 final class RequestBody {
-    /** A client reads an error only after it has sent everything. One that sends still more loses its connection. */
-    private static final int MAX_DISCARDED_BYTES = 256 * 1024 * 1024;
-
     private RequestBody() {}
 
     static byte[] read(HttpExchange exchange) throws IOException {
@@ -19,10 +16,6 @@ final class RequestBody {
         byte[] body = in.readNBytes(SchemaLimits.MAX_BYTES);
         if (in.read() < 0) {
             return body;
-        }
-        int discardedBytes = 0;
-        for (int count = 0; count >= 0 && discardedBytes < MAX_DISCARDED_BYTES; count = in.read(body)) {
-            discardedBytes += count;
         }
         throw RegistryError.TOO_LARGE.exception(
                 "The request has more than " + SchemaLimits.MAX_BYTES + " bytes; split the schema with references");

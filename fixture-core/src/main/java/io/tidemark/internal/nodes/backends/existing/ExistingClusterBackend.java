@@ -6,6 +6,7 @@ import io.tidemark.broker.protocol.message.MetadataRequest;
 import io.tidemark.broker.protocol.message.MetadataResponse;
 import io.tidemark.broker.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.tidemark.broker.text.UserText;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.backends.BackendNode;
 import io.tidemark.internal.nodes.backends.ExistingCluster;
@@ -141,7 +142,7 @@ public final class ExistingClusterBackend implements NodeRunner {
         MetadataResponse metadata = client.ask(new MetadataRequest(), MetadataResponse.class);
         SortedMap<Integer, String> found = new TreeMap<>();
         for (MetadataResponseBroker broker : metadata.brokers()) {
-            found.put(broker.nodeId(), broker.host() + ":" + broker.port());
+            found.put(broker.nodeId(), new HostPort(broker.host(), broker.port()).toString());
         }
         found.forEach((id, address) -> brokers.put(id, new NodeClient(address, security)));
         return new ExistingCluster(
