@@ -47,15 +47,7 @@ public final class UserText {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         CharBuffer out = CharBuffer.allocate(bytes.length);
         boolean isBroken = charset.newDecoder().decode(in, out, true).isError();
-        String text = clean(out.flip().toString());
-        int control = Math.max(text.indexOf('\0'), text.indexOf('\u001A'));
-        if (control >= 0) {
-            throw refusal(
-                    text.substring(0, control),
-                    text.charAt(control) == 0
-                            ? "has a zero byte, as in a binary file, in UTF-32, or in UTF-16 without a byte order mark"
-                            : "has Ctrl-Z, with which DOS ends a file");
-        }
+        String text = plainText(out.flip().toString());
         if (isBroken) {
             throw refusal(
                     text,
@@ -67,7 +59,7 @@ public final class UserText {
 
     /** Decodes a text whose content is ASCII, such as PEM. Its comments may have any encoding, so they may be garbled. */
     public static String decodeAscii(byte[] bytes) throws IOException {
-        return clean(new String(bytes, charsetOf(bytes)));
+        return plainText(new String(bytes, charsetOf(bytes)));
     }
 
     /** Reads a properties file. Does not close the stream. */
@@ -142,6 +134,19 @@ public final class UserText {
 
     private static boolean startsWith(byte[] bytes, int first, int second) {
         return bytes.length >= 2 && bytes[0] == (byte) first && bytes[1] == (byte) second;
+    }
+
+    private static String plainText(String decoded) throws IOException {
+        String text = clean(decoded);
+        int control = Math.max(text.indexOf('\0'), text.indexOf('\u001A'));
+        if (control >= 0) {
+            throw refusal(
+                    text.substring(0, control),
+                    text.charAt(control) == 0
+                            ? "has a zero byte, as in a binary file, in UTF-32, or in UTF-16 without a byte order mark"
+                            : "has Ctrl-Z, with which DOS ends a file");
+        }
+        return text;
     }
 
     private static IOException refusal(String textBefore, String cause) {

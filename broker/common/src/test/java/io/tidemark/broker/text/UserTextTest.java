@@ -41,6 +41,7 @@ class UserTextTest {
                 .isThrownBy(() -> UserText.decode(saved))
                 .withMessageContainingAll("line 1 has a zero byte", "UTF-32", "UTF-16 without a byte order mark");
         assertThatIOException().isThrownBy(() -> UserText.properties(saved)).withMessageContaining("zero byte");
+        assertThatIOException().isThrownBy(() -> UserText.decodeAscii(saved)).withMessageContaining("zero byte");
     }
 
     @Test
