@@ -270,6 +270,7 @@ final class ConfigChanges {
                 requireDynamic(resource, name);
                 requireSupported(name, image);
                 requireSmallStep(resource, name, value, image);
+                requirePositiveRate(resource, name, value);
             });
             requireFitting(resource, wanted, image);
         }
@@ -339,6 +340,16 @@ final class ConfigChanges {
                     ErrorCode.INVALID_REQUEST,
                     "Config " + name + " of " + resource + " is [" + current + "] and would become [" + wanted
                             + "]; one change can at most halve or double it");
+        }
+    }
+
+    /** Rejects a change of a connection rate to 0, as Kafka does. A broker may still start with that rate. */
+    private static void requirePositiveRate(ConfigResource resource, String name, String value) {
+        if (name.endsWith(BrokerConfigs.MAX_CONNECTION_CREATION_RATE)
+                && value.strip().matches("[+-]?0+")) {
+            throw new Rejection(
+                    ErrorCode.INVALID_REQUEST,
+                    "Config " + name + " of " + resource + " would become [0]; expected at least 1");
         }
     }
 

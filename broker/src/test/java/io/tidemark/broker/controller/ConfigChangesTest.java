@@ -4,12 +4,14 @@ import static io.tidemark.broker.controller.ControllerFixture.assigned;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.coordinator.CommandResult;
 import io.tidemark.broker.metadata.ConfigResource;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.AlterConfigsRequest;
 import io.tidemark.broker.protocol.message.IncrementalAlterConfigsRequest;
 import io.tidemark.broker.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.tidemark.broker.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.tidemark.broker.protocol.metadata.ConfigRecord;
 import io.tidemark.broker.quota.MutationQuota;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigChangesTest {
     private static final ConfigResource ORDERS = ConfigResource.topic("orders");
@@ -72,6 +75,32 @@ class ConfigChangesTest {
     void halvesOrDoublesAThreadPoolAtMost(String threads, ErrorCode expected) {
         assertThat(alter(ConfigResource.broker(1), SET, "num.io.threads", threads))
                 .isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"max.connection.creation.rate", "listener.name.plaintext.max.connection.creation.rate"})
+    void refusesAConnectionRateOfZero(String name) {
+        assertThat(alter(ConfigResource.brokerDefault(), SET, name, "0")).isEqualTo(ErrorCode.INVALID_REQUEST);
+        assertThat(alter(ConfigResource.broker(1), SET, name, "0")).isEqualTo(ErrorCode.INVALID_REQUEST);
+        assertThat(alter(ConfigResource.broker(1), SET, name, "1")).isEqualTo(ErrorCode.NONE);
+    }
+
+    @Test
+    void storedConnectionRateOfZeroHoldsAndBlocksNoOtherChange() {
+        String rate = "max.connection.creation.rate";
+        ConfigRecord stored = new ConfigRecord()
+                .setResourceType(ConfigResource.BROKER)
+                .setResourceName("")
+                .setName(rate)
+                .setValue("0");
+        fixture.commit(new CommandResult<>(List.of(stored), ""));
+
+        assertThat(alter(ConfigResource.brokerDefault(), SET, "log.retention.ms", "5"))
+                .isEqualTo(ErrorCode.NONE);
+        assertThat(new EffectiveConfigs(1, BrokerConfigs.DEFINITION.parse(Map.of()))
+                        .nodeValues(fixture.image())
+                        .intValue(rate))
+                .isZero();
     }
 
     @Test
