@@ -67,22 +67,17 @@ public final class ClusterAccount {
     }
 
     /**
-     * Passes the topic of each write to a listener, until the result is run. The broker stands still meanwhile, and has not appended
-     * the records yet. The listener must not ask the cluster for its state.
+     * Passes the topic and the client id of each write to a listener, until the result is run. The broker stands still meanwhile, and has
+     * not appended the records yet. The listener must not ask the cluster for its state.
      *
      * @return nothing if the nodes do not run in this JVM
      */
-    public static Optional<Runnable> beforeEachWrite(Cluster cluster, Consumer<String> listener) {
-        return beforeEachWriteOfClient(cluster, (topic, clientId) -> listener.accept(topic));
-    }
-
-    /** Passes the topic and the client id of each write to a listener, as {@link #beforeEachWrite} does. */
-    public static Optional<Runnable> beforeEachWriteOfClient(Cluster cluster, BiConsumer<String, String> listener) {
+    public static Optional<Runnable> beforeEachWrite(Cluster cluster, BiConsumer<String, String> listener) {
         if (!cluster.running().control().runsInThisJvm()) {
             return Optional.empty();
         }
-        cluster.journal().clientWriteListeners().add(listener);
-        return Optional.of(() -> cluster.journal().clientWriteListeners().remove(listener));
+        cluster.journal().writeListeners().add(listener);
+        return Optional.of(() -> cluster.journal().writeListeners().remove(listener));
     }
 
     /**

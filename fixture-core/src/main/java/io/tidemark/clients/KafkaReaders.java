@@ -32,11 +32,6 @@ public final class KafkaReaders {
         return new Reader(isKey ? given.key : given.value, false);
     }
 
-    /** Returns the reader of a class with the configs of the cluster. */
-    public static PartReader of(TargetCluster cluster, Class<?> type, boolean isKey) {
-        return of(cluster, type, isKey, Map.of());
-    }
-
     /**
      * Returns a reader with the deserializer that an injected consumer gets for a type.
      *

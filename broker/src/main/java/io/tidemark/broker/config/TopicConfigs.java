@@ -16,8 +16,6 @@ import static io.tidemark.broker.config.ConfigType.STRING;
 import io.tidemark.broker.config.ConfigKey.Synonym;
 import io.tidemark.broker.config.ConfigKey.Unit;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -271,28 +269,6 @@ public final class TopicConfigs {
                     .withSynonyms(new Synonym("unclean.leader.election.enable", Unit.SAME))));
 
     private TopicConfigs() {}
-
-    /**
-     * Returns the effective configs of a topic: its own values, otherwise the broker's synonyms if they are set,
-     * otherwise the defaults.
-     *
-     * @param overrides the topic's own configs; names that are not topic configs are ignored
-     * @param broker the values of the node
-     * @throws InvalidConfigException if an override is not valid
-     */
-    public static ConfigValues effective(Map<String, String> overrides, ConfigValues broker) {
-        Map<String, String> merged = new TreeMap<>();
-        for (ConfigKey key : DEFINITION.keys()) {
-            String text = overrides.get(key.name());
-            if (text == null) {
-                text = fromBroker(key, broker);
-            }
-            if (text != null) {
-                merged.put(key.name(), text);
-            }
-        }
-        return DEFINITION.parse(merged);
-    }
 
     /**
      * Returns the value of a topic config that results from the broker's synonyms, in the topic's unit, or null if

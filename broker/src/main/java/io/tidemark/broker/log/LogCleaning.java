@@ -5,7 +5,6 @@ import io.tidemark.broker.journal.NodeLog;
 import io.tidemark.broker.log.producer.ProducerState;
 import io.tidemark.broker.log.producer.ProducerStates;
 import io.tidemark.broker.record.RecordBatch;
-import io.tidemark.broker.types.TopicPartition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -71,10 +70,6 @@ public final class LogCleaning {
             sources.add(new SegmentSource(segment, segments.endOf(segment, logEndOffset)));
         }
         return sources;
-    }
-
-    public TopicPartition topicPartition() {
-        return log.topicPartition();
     }
 
     public LogConfig config() {

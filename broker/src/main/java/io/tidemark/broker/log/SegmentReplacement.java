@@ -26,10 +26,6 @@ public final class SegmentReplacement {
         return segment;
     }
 
-    public int sizeInBytes() {
-        return segment.sizeInBytes();
-    }
-
     /** Appends one complete batch. */
     public void append(ByteBuf bytes) throws IOException {
         segment.append(

@@ -212,8 +212,4 @@ public final class MetadataDelta {
     public Set<ConfigResource> changedConfigs() {
         return Collections.unmodifiableSet(changedConfigs);
     }
-
-    public boolean featuresChanged() {
-        return featuresChanged;
-    }
 }

@@ -9,7 +9,6 @@ import io.tidemark.broker.protocol.metadata.RemoveDelegationTokenRecord;
 import io.tidemark.broker.protocol.metadata.RemoveUserScramCredentialRecord;
 import io.tidemark.broker.protocol.metadata.UserScramCredentialRecord;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -31,11 +30,6 @@ public record RetainedRecords(SortedMap<String, ApiMessage> byKey) {
 
     public RetainedRecords {
         byKey = Collections.unmodifiableSortedMap(new TreeMap<>(byKey));
-    }
-
-    /** Returns the records in an order that depends on the records alone. */
-    public Collection<ApiMessage> records() {
-        return byKey.values();
     }
 
     /** Returns the records of all client quotas. */

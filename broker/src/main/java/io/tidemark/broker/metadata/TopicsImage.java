@@ -29,10 +29,6 @@ public final class TopicsImage {
         return byName;
     }
 
-    public Map<Uuid, TopicImage> byId() {
-        return byId;
-    }
-
     public @Nullable TopicImage topic(String name) {
         return byName.get(name);
     }

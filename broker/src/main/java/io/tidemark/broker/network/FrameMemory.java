@@ -86,9 +86,4 @@ final class FrameMemory {
     FrameClaim claimForPeer(int frameBytes, FrameClaim.Holder holder) {
         return unbounded.claim(frameBytes, holder);
     }
-
-    /** Returns the bytes of all requests in progress, including memory that is granted but not yet filled. */
-    long claimedBytes() {
-        return unbounded.countedBytes() + ordinary.countedBytes() + large.countedBytes();
-    }
 }

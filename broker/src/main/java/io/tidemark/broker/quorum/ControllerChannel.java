@@ -17,10 +17,4 @@ public interface ControllerChannel {
      *     arrived in time
      */
     void send(ApiMessage request, long timeoutMs, Peer.Reply reply);
-
-    /**
-     * Like {@link #send(ApiMessage, long, Peer.Reply)}, but in a given version, to forward a client's request
-     * unchanged.
-     */
-    void send(ApiMessage request, short version, long timeoutMs, Peer.Reply reply);
 }

@@ -30,7 +30,6 @@ import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -190,10 +189,6 @@ public final class QuorumController implements MetadataSource {
         return isClosed ? ElectionState.NO_NODE : replica.raft().leaderId();
     }
 
-    public String clusterId() {
-        return settings.clusterId();
-    }
-
     /** Returns the high watermark (exclusive), or -1 while it is unknown. */
     public long highWatermark() {
         return isClosed ? -1 : replica.raft().highWatermark();
@@ -320,11 +315,6 @@ public final class QuorumController implements MetadataSource {
                 log().endOffset(),
                 clock.wallTimeMs(),
                 image().cluster().controllers().values());
-    }
-
-    /** Reads from the image that commands are decided on, which includes uncommitted records. */
-    public <T> T read(Function<MetadataImage, T> reader) {
-        return reader.apply(controller.image());
     }
 
     /** Reacts to changes of this node's role and of the committed records. */

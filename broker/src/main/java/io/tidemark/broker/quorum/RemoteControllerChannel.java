@@ -43,12 +43,7 @@ final class RemoteControllerChannel implements ControllerChannel {
 
     @Override
     public void send(ApiMessage request, long timeoutMs, Peer.Reply reply) {
-        attempt(new Request(request, null, clock.elapsedMs() + timeoutMs, reply));
-    }
-
-    @Override
-    public void send(ApiMessage request, short version, long timeoutMs, Peer.Reply reply) {
-        attempt(new Request(request, version, clock.elapsedMs() + timeoutMs, reply));
+        attempt(new Request(request, clock.elapsedMs() + timeoutMs, reply));
     }
 
     void close() {
@@ -59,7 +54,7 @@ final class RemoteControllerChannel implements ControllerChannel {
     }
 
     /** A request and its deadline. */
-    private record Request(ApiMessage message, @Nullable Short version, long deadlineMs, Peer.Reply reply) {}
+    private record Request(ApiMessage message, long deadlineMs, Peer.Reply reply) {}
 
     private void attempt(Request request) {
         long leftMs = request.deadlineMs() - clock.elapsedMs();
@@ -87,11 +82,7 @@ final class RemoteControllerChannel implements ControllerChannel {
                 tryNext(request, asked);
             }
         };
-        if (request.version() == null) {
-            link.send(request.message(), leftMs, reply);
-        } else {
-            link.send(request.message(), request.version(), leftMs, reply);
-        }
+        link.send(request.message(), leftMs, reply);
     }
 
     private void tryNext(Request request, QuorumVoter asked) {

@@ -135,10 +135,6 @@ public final class Codec {
     }
 
     /** Compresses records. Returns a new buffer on the heap, or the same buffer for {@link CompressionType#NONE}. */
-    static ByteBuf compress(CompressionType type, ByteBuf plain) {
-        return compress(Compression.of(type), plain);
-    }
-
     static ByteBuf compress(Compression compression, ByteBuf plain) {
         CompressionType type = compression.type();
         if (type == CompressionType.NONE) {

@@ -19,10 +19,6 @@ public enum ControlRecordType {
     private static final ControlRecordType[] BY_ID = values();
     static final int KEY_BYTES = 4;
 
-    public short id() {
-        return (short) ordinal();
-    }
-
     /** Returns true for the two transaction markers. */
     public boolean endsTransaction() {
         return this == ABORT || this == COMMIT;

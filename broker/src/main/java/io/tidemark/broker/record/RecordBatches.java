@@ -20,15 +20,6 @@ public final class RecordBatches implements Iterable<RecordBatch> {
         return new RecordBatches(buffer);
     }
 
-    /** Returns the total size of the complete batches. */
-    public int validBytes() {
-        int bytes = 0;
-        for (RecordBatch batch : this) {
-            bytes += batch.sizeInBytes();
-        }
-        return bytes;
-    }
-
     /** @throws CorruptBatchException from the iteration, at a batch with an invalid length or an unsupported magic */
     @Override
     public Iterator<RecordBatch> iterator() {

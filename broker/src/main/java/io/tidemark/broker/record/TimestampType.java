@@ -13,11 +13,6 @@ public enum TimestampType {
         this.configName = configName;
     }
 
-    /** Returns the value in {@code message.timestamp.type}. */
-    public String configName() {
-        return configName;
-    }
-
     /** @throws IllegalArgumentException if the name is unknown */
     public static TimestampType forConfigName(String name) {
         for (TimestampType type : values()) {

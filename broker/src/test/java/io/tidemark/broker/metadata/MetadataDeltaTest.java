@@ -260,7 +260,6 @@ class MetadataDeltaTest {
         MetadataDelta delta = replay(
                 new FeatureLevelRecord().setName("group.version").setFeatureLevel((short) 1),
                 new ProducerIdsRecord().setNextProducerId(2000));
-        assertThat(delta.featuresChanged()).isTrue();
         assertThat(image.featureLevel("group.version")).isEqualTo((short) 1);
         assertThat(image.nextProducerId()).isEqualTo(2000);
 

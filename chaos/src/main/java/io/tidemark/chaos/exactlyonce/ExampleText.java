@@ -70,7 +70,7 @@ record ExampleText(List<String> root, String text) {
                         .toList();
     }
 
-    /** Released tests may have an example that only resembles JSON, such as a document that MongoDB's shell has printed. */
+    /** Adds the fields of an example that only resembles JSON, such as a document that MongoDB's shell has printed. */
     private void addPairs(String marked, List<ExampleField> fields) {
         int depth = 0;
         for (Matcher found = PAIR.matcher(marked); found.find(); ) {

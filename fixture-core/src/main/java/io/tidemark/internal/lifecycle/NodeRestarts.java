@@ -79,11 +79,6 @@ public final class NodeRestarts {
         restartAs(node, checked(node, changes), Duration.ZERO);
     }
 
-    /** Restarts all nodes without a downtime. */
-    public synchronized void roll(Map<String, String> changes) {
-        roll(changes, Duration.ZERO);
-    }
-
     /** Restarts all nodes with some configs changed, each when the cluster has recovered from the one before. */
     public synchronized void roll(Map<String, String> changes, Duration downtime) {
         if (downtime == null || downtime.isNegative()) {

@@ -264,9 +264,4 @@ final class OpenFiles {
         }
         return closed;
     }
-
-    /** Returns the number of descriptors that could be closed. */
-    synchronized int descriptors() {
-        return withDescriptor.size();
-    }
 }

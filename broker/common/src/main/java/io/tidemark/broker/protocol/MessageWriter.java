@@ -101,16 +101,6 @@ public final class MessageWriter {
         writeUnsignedVarint(ZigZag.encode(value));
     }
 
-    /** Writes a zig-zag varint of up to 64 bits, as used in records. */
-    public void writeVarlong(long value) {
-        long rest = ZigZag.encode(value);
-        while ((rest & ~0x7fL) != 0) {
-            buffer.writeByte((int) (rest & 0x7f) | 0x80);
-            rest >>>= 7;
-        }
-        buffer.writeByte((int) rest);
-    }
-
     public void writeString(String field, @Nullable String value, boolean flexible, boolean nullable) {
         if (value == null) {
             requireNullable(field, nullable);

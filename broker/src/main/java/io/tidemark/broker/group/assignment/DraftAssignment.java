@@ -16,12 +16,6 @@ final class DraftAssignment {
                 .add(partition);
     }
 
-    void remove(String memberId, Uuid topicId, int partition) {
-        byMember.computeIfAbsent(memberId, id -> new TreeMap<>())
-                .computeIfAbsent(topicId, id -> new TreeSet<>())
-                .remove(partition);
-    }
-
     SortedMap<String, Assignment> result() {
         SortedMap<String, Assignment> result = new TreeMap<>();
         byMember.forEach((memberId, partitions) -> result.put(memberId, Assignment.of(partitions)));

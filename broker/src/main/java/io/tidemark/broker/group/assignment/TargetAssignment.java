@@ -35,11 +35,6 @@ public final class TargetAssignment<A> {
         return epoch;
     }
 
-    /** Returns the wall time at which this assignment was computed, or 0 if the group had no members. */
-    public long timestampMs() {
-        return timestampMs;
-    }
-
     /** Returns a member's part; empty if it has none. */
     public A of(String memberId) {
         return byMember.getOrDefault(memberId, empty);

@@ -49,10 +49,6 @@ final class OffsetMap {
         return endOffset;
     }
 
-    int size() {
-        return offsets.size();
-    }
-
     /** Returns whether the map has a later record with the same key. */
     boolean isSuperseded(ByteBuf key, long offset) {
         Long last = offsets.get(key.nioBuffer());

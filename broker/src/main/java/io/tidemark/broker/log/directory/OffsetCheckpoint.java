@@ -35,10 +35,6 @@ public final class OffsetCheckpoint {
         this.path = path;
     }
 
-    Path path() {
-        return path;
-    }
-
     public Map<TopicPartition, Long> read() throws IOException {
         Map<TopicPartition, Long> offsets = readFile();
         written = new TreeMap<>(offsets);

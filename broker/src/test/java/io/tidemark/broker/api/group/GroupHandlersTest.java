@@ -307,11 +307,6 @@ class GroupHandlersTest {
             toController.add(request);
             fromController.add(reply);
         }
-
-        @Override
-        public void send(ApiMessage request, short version, long timeoutMs, Peer.Reply reply) {
-            send(request, timeoutMs, reply);
-        }
     };
     private final TopicAutoCreation topics = new TopicAutoCreation(
             FolderNames.UNLIMITED,

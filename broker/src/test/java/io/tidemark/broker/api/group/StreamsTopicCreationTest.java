@@ -42,11 +42,6 @@ class StreamsTopicCreationTest {
                                             .setErrorCode(controllerAnswer.code())
                                             .setErrorMessage("not now"))));
                         }
-
-                        @Override
-                        public void send(ApiMessage request, short version, long timeoutMs, Peer.Reply reply) {
-                            send(request, timeoutMs, reply);
-                        }
                     }),
             time);
 

@@ -36,11 +36,6 @@ class MetadataHandlerTest {
             public void send(ApiMessage request, long timeoutMs, Peer.Reply reply) {
                 toController.add(request);
             }
-
-            @Override
-            public void send(ApiMessage request, short version, long timeoutMs, Peer.Reply reply) {
-                toController.add(request);
-            }
         };
         return new MetadataHandler(
                 "c1uster",

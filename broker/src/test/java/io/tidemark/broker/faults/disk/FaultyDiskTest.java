@@ -88,7 +88,6 @@ class FaultyDiskTest extends DiskContract {
                 .hasMessageContaining("input/output error");
 
         assertThat(waits).containsExactly(7L, 7L);
-        assertThat(faults.triggerCount()).isEqualTo(3);
     }
 
     @Test
@@ -133,19 +132,13 @@ class FaultyDiskTest extends DiskContract {
     }
 
     @Test
-    void onlyTheFilesAndTheTimesThatAreMeantFail() throws IOException {
+    void onlyTheFilesThatAreMeantFail() throws IOException {
         DiskFile meant = written("meant", 1);
         DiskFile other = written("other", 1);
-        faults.failWhere(DiskMatch.of(Kind.FORCE)
-                .on(path -> path.endsWith("meant"))
-                .after(1)
-                .atMost(1));
+        faults.failWhere(DiskMatch.of(Kind.FORCE).on(path -> path.endsWith("meant")));
 
         other.force(true);
-        meant.force(true);
-        other.force(true);
         assertThatThrownBy(() -> meant.force(true)).hasMessageContaining("force " + folder.resolve("meant"));
-        meant.force(true);
     }
 
     @Test

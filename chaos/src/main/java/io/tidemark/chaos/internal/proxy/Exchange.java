@@ -46,7 +46,6 @@ public final class Exchange {
     private final @Nullable ServiceRequest serviceRequest;
     private volatile @Nullable HttpCall http;
     private volatile boolean hasChangedNoRow;
-    private volatile long volume;
     private @Nullable ByteBuf frame;
     private @Nullable ApiMessage request;
     private @Nullable ApiMessage answer;
@@ -290,14 +289,5 @@ public final class Exchange {
         answer = parsed;
         gateway.all().interceptor.on(this);
         answer = null;
-    }
-
-    void onVolume(long size) {
-        volume = size;
-    }
-
-    /** Returns a number that grows with the bytes of an answered statement, and with the rows that it has changed. */
-    public long volume() {
-        return volume;
     }
 }

@@ -44,9 +44,6 @@ final class ServiceLink implements Exchange.Connection, Conversation.Observer {
 
     private Supplier<List<String>> arguments = List::of;
 
-    /** The size of what the client has sent last. Only for the thread of the requests. */
-    private int requestBytes;
-
     private interface Direction {
         void forward() throws IOException;
     }
@@ -90,9 +87,6 @@ final class ServiceLink implements Exchange.Connection, Conversation.Observer {
         return new Wire(
                 (buffer, position, length) -> {
                     int count = from.getInputStream().read(buffer, position, length);
-                    if (from == client) {
-                        requestBytes = count;
-                    }
                     onLoop(permit, () -> {});
                     return count;
                 },
@@ -135,7 +129,6 @@ final class ServiceLink implements Exchange.Connection, Conversation.Observer {
         Exchange exchange = new Exchange(gateway, this, service.name(), address, request, redisLogin.get());
         onLoop(toServer, exchange::interceptRequest);
         boolean isFailed = exchange.isFailed();
-        long bytes = requestBytes;
         LongConsumer done = (isFailed ? Witness.NONE : gateway.all().witness)
                 .before(new Witness.Request(service.name(), address, request, exchange.redisLogin(), arguments.get()));
         if (client.isClosed()) {
@@ -149,7 +142,6 @@ final class ServiceLink implements Exchange.Connection, Conversation.Observer {
             public void onDone(long rows) {
                 if (!isDone) {
                     isDone = true;
-                    exchange.onVolume(Math.max(1, bytes) * Math.max(1, rows));
                     done.accept(rows);
                 }
             }

@@ -82,7 +82,7 @@ final class OriginalRun implements AutoCloseable {
     OriginalRun(Cluster cluster) {
         this.cluster = cluster;
         this.sockets = new SocketWatch(cluster);
-        this.listening = ClusterAccount.beforeEachWriteOfClient(cluster, this::beforeWrite);
+        this.listening = ClusterAccount.beforeEachWrite(cluster, this::beforeWrite);
         this.listeningToCommits = ClusterAccount.beforeEachCommit(cluster, this::beforeCommit);
         this.listeningToDeliveries = ClusterAccount.beforeEachDelivery(cluster, () -> {
             beforeDelivery();

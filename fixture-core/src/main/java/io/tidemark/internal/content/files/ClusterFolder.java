@@ -58,11 +58,6 @@ public record ClusterFolder(Path root) {
         }
     }
 
-    /** Copies the data folders of nodes without raising their log start offsets. */
-    public void copyFrom(Collection<Path> nodeFolders) {
-        copyFrom(nodeFolders, List.of());
-    }
-
     /**
      * Copies the data folders from this folder into the folders of a new cluster.
      *

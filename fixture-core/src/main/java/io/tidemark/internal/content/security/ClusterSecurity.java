@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -94,20 +93,6 @@ public final class ClusterSecurity implements AutoCloseable {
 
     private synchronized boolean isPassword(String user, String password) {
         return password.equals(passwords.get(user));
-    }
-
-    /**
-     * Adds the configs of a broker. Configs that are present stay.
-     *
-     * @param properties the broker's configuration
-     * @param listeners the names of the listeners for clients
-     * @param advertisedHosts the hosts that these listeners advertise
-     */
-    public void addTo(
-            Map<String, String> properties, Collection<String> listeners, Collection<String> advertisedHosts) {
-        Map<String, String> protocols = new TreeMap<>();
-        listeners.forEach(listener -> protocols.put(listener, security.protocol()));
-        addToBroker(properties, protocols, advertisedHosts);
     }
 
     /**

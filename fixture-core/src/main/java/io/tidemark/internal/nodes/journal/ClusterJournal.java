@@ -62,8 +62,7 @@ public final class ClusterJournal {
 
     private final LongSupplier clockMs;
     private final List<Runnable> deliveryListeners = new CopyOnWriteArrayList<>();
-    private final List<Consumer<String>> writeListeners = new CopyOnWriteArrayList<>();
-    private final List<BiConsumer<String, String>> clientWriteListeners = new CopyOnWriteArrayList<>();
+    private final List<BiConsumer<String, String>> writeListeners = new CopyOnWriteArrayList<>();
     private final List<Consumer<Object>> commitListeners = new CopyOnWriteArrayList<>();
     private final AccountKeeper account;
     private final ErrorBook errors = new ErrorBook();
@@ -111,14 +110,9 @@ public final class ClusterJournal {
         return errors;
     }
 
-    /** Returns those that get the topic of each write before the account does, in the thread that reports it. */
-    public List<Consumer<String>> writeListeners() {
+    /** Returns those that get the topic and the client id of each write before the account does, in the thread that reports it. */
+    public List<BiConsumer<String, String>> writeListeners() {
         return writeListeners;
-    }
-
-    /** Returns those that get the client id too, after the topic. */
-    public List<BiConsumer<String, String>> clientWriteListeners() {
-        return clientWriteListeners;
     }
 
     /** Returns those that get the group and the offsets of each commit after the account, in the thread that reports it. */
@@ -155,12 +149,9 @@ public final class ClusterJournal {
         if (event instanceof ReplicaChanged change) {
             addReplica(nodeId, change);
         } else if (event instanceof ClientMessage message) {
-            if (!(writeListeners.isEmpty() && clientWriteListeners.isEmpty())
-                    && message.body() instanceof ProduceRequest produce) {
-                account.topicsOf(produce).forEach(topic -> {
-                    writeListeners.forEach(each -> each.accept(topic));
-                    clientWriteListeners.forEach(each -> each.accept(topic, message.clientId()));
-                });
+            if (!writeListeners.isEmpty() && message.body() instanceof ProduceRequest produce) {
+                account.topicsOf(produce)
+                        .forEach(topic -> writeListeners.forEach(each -> each.accept(topic, message.clientId())));
             }
             if (!deliveryListeners.isEmpty() && message.body() instanceof FetchResponse fetch && hasRecords(fetch)) {
                 deliveryListeners.forEach(Runnable::run);

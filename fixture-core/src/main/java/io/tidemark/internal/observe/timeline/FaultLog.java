@@ -182,14 +182,6 @@ public final class FaultLog implements FaultListener {
      * Records a fault that stays in effect until it is healed.
      *
      * @param fault describes the fault by its text
-     */
-    public void standing(Object fault, BooleanSupplier isHealed, LongSupplier triggerCount) {
-        standing(fault, "applies " + fault, isHealed, triggerCount);
-    }
-
-    /**
-     * Records a fault that stays in effect until it is healed.
-     *
      * @param effect a clause for {@link FaultSentences}
      */
     public synchronized void standing(

@@ -70,11 +70,6 @@ public final class NodeFaults {
         return nodeId;
     }
 
-    /** Returns whether any fault of the disk, the links, the requests or the remote store is in force. */
-    public boolean isActive() {
-        return disk.isActive() || !holds.isEmpty() || !remote.isEmpty() || requests.isActive() || requests.isRefusing();
-    }
-
     /** Returns the clock that the node reads. */
     public Clock clock() {
         return clock;

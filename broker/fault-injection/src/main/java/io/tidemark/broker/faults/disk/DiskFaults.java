@@ -39,7 +39,6 @@ public final class DiskFaults {
     private volatile @Nullable AtomicLong freeBytes;
 
     private volatile boolean isSpaceReused;
-    private final AtomicLong triggerCount = new AtomicLong();
 
     /** The ids of the faults that were injected as {@link DiskFault}s. */
     private final Set<Long> injected = ConcurrentHashMap.newKeySet();
@@ -205,7 +204,6 @@ public final class DiskFaults {
     }
 
     private void recordTrigger(String how, DiskOperation operation) {
-        triggerCount.incrementAndGet();
         Path path = operation.path();
         Path folder = path.getParent();
         triggerListener.accept(
@@ -219,14 +217,6 @@ public final class DiskFaults {
      */
     public void onTriggered(BiConsumer<String, String> listener) {
         triggerListener = listener;
-    }
-
-    /**
-     * Returns how many operations failed, were delayed, or exceeded the free space so far; {@link #heal} does not reset
-     * it.
-     */
-    public long triggerCount() {
-        return triggerCount.get();
     }
 
     boolean isLimited() {
@@ -264,7 +254,6 @@ public final class DiskFaults {
         }
         long before = free.getAndUpdate(left -> Math.max(0, left - growth));
         if (before < growth) {
-            triggerCount.incrementAndGet();
             triggerListener.accept("full", "a file that grows by " + growth + " bytes");
         }
         return Math.min(before, growth);

@@ -125,10 +125,6 @@ public final class LinkFaults {
             this.listener = listener;
         }
 
-        public LinkScope scope() {
-            return scope;
-        }
-
         /**
          * Returns how many frames and connection attempts were held back; 0 means that the hold never had any effect.
          */

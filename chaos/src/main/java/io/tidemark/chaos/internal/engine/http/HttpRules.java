@@ -5,7 +5,7 @@ import java.util.Set;
 
 /**
  * What the method and the status of an HTTP request say about its effect (RFC 9110). The components are the points that HTTP leaves
- * open, and in which a replay and a verdict with numbered input differ. A change of any of them could fail a released test.
+ * open, and in which a replay and a verdict with numbered input differ.
  */
 public record HttpRules(
         Conflict conflict,

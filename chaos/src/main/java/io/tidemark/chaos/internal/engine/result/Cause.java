@@ -70,20 +70,6 @@ public record Cause(
                 .toList();
     }
 
-    /** Returns the lines that say what to do. */
-    public List<String> advice() {
-        return new Cause(
-                        trial.isEmpty() ? when : "",
-                        trial,
-                        List.of(),
-                        cure,
-                        repeat,
-                        "",
-                        logged.stream().limit(1).toList(),
-                        mistake)
-                .lines();
-    }
-
     private static Stream<String> line(String label, String text) {
         return text.isEmpty() ? Stream.empty() : Stream.of(label + text);
     }

@@ -17,17 +17,14 @@ public final class RunServers {
 
     private final SocketTable sockets = SocketTable.ofThisSystem();
 
-    /** Returns true if the run listens at this address now. It may be a tunnel that the run has opened; see {@link #serves}. */
-    public boolean includes(InetSocketAddress address) {
-        return isInProcess(address) || isInContainer(address);
-    }
-
+    /** Returns true if this JVM's Testcontainers has mapped this address. */
     public boolean isInContainer(InetSocketAddress address) {
         return MappedPorts.ofTestcontainers().stream()
                 .anyMatch(mapped ->
                         mapped.getPort() == address.getPort() && Loopback.isOn(mapped.getHostString(), address));
     }
 
+    /** Returns true if a process of the run listens at this address now. It may be a tunnel that the run has opened; see {@link #serves}. */
     public boolean isInProcess(InetSocketAddress address) {
         try {
             return isOfThisMachine(address) && listensAlone(sockets.read(), address.getPort());

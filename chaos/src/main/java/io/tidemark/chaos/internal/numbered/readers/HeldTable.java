@@ -65,10 +65,6 @@ final class HeldTable {
         return place;
     }
 
-    long rows() {
-        return old.count() + (place == null ? 0 : place.effects().size());
-    }
-
     long heldBytes() {
         return heldBytes;
     }

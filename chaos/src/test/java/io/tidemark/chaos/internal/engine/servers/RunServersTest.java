@@ -67,17 +67,17 @@ class RunServersTest {
         try (ServerSocket server = Server.listen();
                 Socket client = new Socket(server.getInetAddress(), server.getLocalPort());
                 Socket accepted = server.accept()) {
-            assertThat(run.includes((InetSocketAddress) client.getRemoteSocketAddress()))
+            assertThat(run.isInProcess((InetSocketAddress) client.getRemoteSocketAddress()))
                     .isTrue();
             assertThat(run.serves(accepted.getPort())).isTrue();
-            assertThat(run.includes(InetSocketAddress.createUnresolved("db.invalid", server.getLocalPort())))
+            assertThat(run.isInProcess(InetSocketAddress.createUnresolved("db.invalid", server.getLocalPort())))
                     .isFalse();
         }
     }
 
     @Test
     void serverInAChildProcessBelongsToTheRun() throws IOException {
-        assertThat(run.includes(addressOf(Server.start()))).isTrue();
+        assertThat(run.isInProcess(addressOf(Server.start()))).isTrue();
     }
 
     @Test
@@ -86,12 +86,12 @@ class RunServersTest {
         InetSocketAddress address = addressOf(launcher);
         launcher.waitFor();
         Files.writeString(data.resolve("postmaster.pid"), processes.get(0).pid() + "\n" + data + "\n");
-        assertThat(run.includes(address)).isFalse();
+        assertThat(run.isInProcess(address)).isFalse();
 
         try (FileChannel file = FileChannel.open(data.resolve("epg-lock"), CREATE, WRITE)) {
             file.lock();
 
-            assertThat(run.includes(address)).isTrue();
+            assertThat(run.isInProcess(address)).isTrue();
         }
     }
 }
