@@ -105,10 +105,6 @@ public record ClusterSpec(
         return IntStream.range(first, first + controllers).boxed().toList();
     }
 
-    public static void check(TopicSpec topic, Collection<Integer> brokerIds) {
-        check(topic, brokerIds, Map.of());
-    }
-
     /** @param config the configs of the brokers, which may name an older release */
     public static void check(TopicSpec topic, Collection<Integer> brokerIds, Map<String, String> config) {
         topic.checkAmong(brokerIds);

@@ -270,20 +270,6 @@ public final class TopicConfigs {
 
     private TopicConfigs() {}
 
-    /**
-     * Returns the value of a topic config that results from the broker's synonyms, in the topic's unit, or null if
-     * none of them is set.
-     */
-    public static @Nullable String fromBroker(ConfigKey key, ConfigValues broker) {
-        for (Synonym synonym : key.synonyms()) {
-            if (broker.isGiven(synonym.name())) {
-                String text = broker.text(synonym.name());
-                return text == null ? null : synonym.unit().convert(text);
-            }
-        }
-        return null;
-    }
-
     private static ConfigKey key(
             String name, ConfigType type, @Nullable String defaultText, ConfigRule rule, String documentation) {
         return ConfigKey.of(name, type, defaultText, rule, documentation);

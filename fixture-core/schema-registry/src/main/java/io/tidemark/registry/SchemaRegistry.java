@@ -118,11 +118,6 @@ public final class SchemaRegistry implements FaultyService<RegistryFaults> {
 
     private record ForAssertions(SchemaStore store, RegistryServer server) implements RegistryAccess.Registry {
         @Override
-        public ReplicaRecord interpret(String topic, ReplicaRecord record) {
-            return new RecordDecoder(store, topic, record, server.hasApicurioClients(), true).decode();
-        }
-
-        @Override
         public Optional<String> interpret(String topic, ReplicaRecord record, boolean isKey) {
             return new RecordDecoder(store, topic, record, server.hasApicurioClients(), true).jsonOf(isKey);
         }

@@ -20,14 +20,8 @@ public final class RegistryAccess {
 
     /** The part that the module of the registry implements. */
     public interface Registry {
-        /** Returns the record with JSON that shows what its logical types and default values mean. */
-        ReplicaRecord interpret(String topic, ReplicaRecord record);
-
         /** Returns JSON that shows what the logical types and default values of a key or value mean; empty if it is not decoded. */
-        default Optional<String> interpret(String topic, ReplicaRecord record, boolean isKey) {
-            ReplicaRecord meant = interpret(topic, record);
-            return Optional.ofNullable(isKey ? meant.keyText() : meant.valueText());
-        }
+        Optional<String> interpret(String topic, ReplicaRecord record, boolean isKey);
 
         /** Returns the addresses for a deserializer, at which no fault applies. */
         Map<String, String> readerConfig();

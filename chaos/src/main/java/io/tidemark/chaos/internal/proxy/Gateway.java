@@ -120,11 +120,6 @@ public final class Gateway {
         return activity;
     }
 
-    /** Returns the ports that lead to brokers. Thread-safe. */
-    public Set<Integer> kafkaPorts() {
-        return Set.copyOf(ports.values());
-    }
-
     /** Returns a view of the ports that lead to brokers. Thread-safe. */
     public Collection<Integer> brokerPorts() {
         return Collections.unmodifiableCollection(ports.values());

@@ -229,16 +229,6 @@ public final class DiskFaults {
         return free == null ? Long.MAX_VALUE : Math.max(0, free.get());
     }
 
-    /** Returns whether any fault is in force. */
-    public boolean isActive() {
-        return !failing.isEmpty()
-                || !slow.isEmpty()
-                || !slowWhenRead.isEmpty()
-                || !slowWhenCold.isEmpty()
-                || !slowWhenLoaded.isEmpty()
-                || isLimited();
-    }
-
     private boolean isFull() {
         AtomicLong free = freeBytes;
         return free != null && free.get() <= 0;

@@ -135,11 +135,6 @@ public final class NodeRequestFaults implements RequestFaults {
         host = null;
     }
 
-    /** Returns whether the node refuses connections. */
-    public boolean isRefusing() {
-        return isRefusing.get();
-    }
-
     @Override
     public long elapsedMs() {
         return clock.elapsedMs();

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.internal.engine.result.Cause;
 import io.tidemark.chaos.internal.engine.result.Coverage;
+import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.engine.result.Question;
 import io.tidemark.chaos.internal.engine.result.TrialResult;
 import io.tidemark.chaos.internal.engine.result.TrialResult.Outcome;
+import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.List;
@@ -54,8 +56,8 @@ class ConclusionsTest {
     void runWithoutAFaultShowsNothingButMayFindSomething() {
         assertThat(conclude(List.of(trial(false, Outcome.NOT_REACHED)), List.of()))
                 .isEqualTo(Conclusion.SHOWN_NOTHING);
-        assertThat(new Coverage().report("", 0, 0, List.of()).conclusion(true, false))
-                .isEqualTo(Conclusion.BROKEN);
+        Violation lost = new Violation(Damage.LOST, 7, "", "", "", List.of(), List.of());
+        assertThat(new Coverage().report("", 0, 0, List.of(lost)).conclusion()).isEqualTo(Conclusion.BROKEN);
     }
 
     @Test
