@@ -2,6 +2,7 @@ package io.tidemark;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.disk.PageCacheAction;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.faults.control.ControlledNode;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeCommand;
@@ -18,7 +19,6 @@ import io.tidemark.broker.protocol.message.DescribeUserScramCredentialsRequest;
 import io.tidemark.broker.protocol.message.DescribeUserScramCredentialsResponse;
 import io.tidemark.broker.time.SystemClock;
 import io.tidemark.broker.types.Metric;
-import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.nodes.backends.BackendNode;
@@ -166,8 +166,7 @@ final class FakeBackend implements NodeRunner {
         }
 
         @Override
-        public CompletableFuture<SortedMap<String, PageResidency>> pageCache(
-                TopicPartition partition, PageCacheAction action) {
+        public CompletableFuture<Residencies> pageCache(TopicPartition partition, PageCacheAction action) {
             calls.add(action + " " + id);
             return CompletableFuture.failedFuture(new UnsupportedOperationException("not implemented here"));
         }

@@ -15,6 +15,7 @@ import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.controller.ConfiguredValue;
 import io.tidemark.broker.controller.EffectiveConfigs;
 import io.tidemark.broker.disk.PageCacheAction;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.fetch.FetchSessions;
 import io.tidemark.broker.group.GroupCoordinator;
 import io.tidemark.broker.log.LogDirectory;
@@ -267,7 +268,8 @@ final class BrokerRole {
                                 case DROP -> pages.drop();
                                 case WARM -> pages.warm();
                             }
-                            return new PageCacheReport(nodeId, name, pages.residency());
+                            Residencies cached = pages.residency();
+                            return new PageCacheReport(nodeId, name, cached.files(), cached.areMeasured());
                         },
                         done);
     }

@@ -32,14 +32,14 @@ public final class SegmentPages {
      *
      * @throws UnsupportedOperationException if the page cache cannot be controlled on this system
      */
-    public SortedMap<String, PageResidency> residency() throws IOException {
+    public Residencies residency() throws IOException {
         SortedMap<String, PageResidency> byName = new TreeMap<>();
         Set<Boolean> measured = new HashSet<>();
         forEach((pages, file) -> {
             byName.put(file.path().getFileName().toString(), pages.residency(file));
             measured.add(pages.measures(file));
         });
-        return Residencies.of(!measured.contains(false), byName);
+        return new Residencies(byName, !measured.contains(false));
     }
 
     /** Forces every segment and evicts it from the page cache. */

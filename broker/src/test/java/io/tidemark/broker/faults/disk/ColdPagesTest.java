@@ -6,6 +6,7 @@ import io.tidemark.broker.PageCacheReport;
 import io.tidemark.broker.disk.DiskFile;
 import io.tidemark.broker.disk.DiskWait;
 import io.tidemark.broker.disk.PageCache;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.log.SegmentPages;
 import io.tidemark.broker.types.PageResidency;
 import java.io.IOException;
@@ -80,8 +81,9 @@ class ColdPagesTest {
         disk.rename(SEGMENT, SEGMENT.resolveSibling("00000000000000000000.log"));
         SegmentPages pages = new SegmentPages(disk, SEGMENT.getParent());
         pages.drop();
-        PageCacheReport report =
-                new PageCacheReport(1, new io.tidemark.broker.types.TopicPartition("orders", 0), pages.residency());
+        Residencies cached = pages.residency();
+        PageCacheReport report = new PageCacheReport(
+                1, new io.tidemark.broker.types.TopicPartition("orders", 0), cached.files(), cached.areMeasured());
 
         assertThat(report.isMeasured()).isFalse();
         assertThat(report).asString().contains("0 of 3 pages (modelled)");

@@ -4,9 +4,9 @@ import io.netty.buffer.Unpooled;
 import io.tidemark.broker.Broker;
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.NodeSnapshot;
-import io.tidemark.broker.PageCacheReport;
 import io.tidemark.broker.SystemEnvironment;
 import io.tidemark.broker.disk.PageCacheAction;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.faults.control.ControlledNode;
 import io.tidemark.broker.faults.control.NodeCommand;
 import io.tidemark.broker.faults.control.NodeFaults;
@@ -17,7 +17,6 @@ import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.faults.time.NodeStalls;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.Metric;
-import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TierSnapshot;
 import io.tidemark.broker.types.TopicPartition;
@@ -26,7 +25,6 @@ import io.tidemark.internal.support.waiting.Uninterrupted;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -136,9 +134,9 @@ final class InProcessNode implements BackendNode, ControlledNode {
     }
 
     @Override
-    public CompletableFuture<SortedMap<String, PageResidency>> pageCache(
-            TopicPartition partition, PageCacheAction action) {
-        return broker.pageCache(partition, action).thenApply(PageCacheReport::files);
+    public CompletableFuture<Residencies> pageCache(TopicPartition partition, PageCacheAction action) {
+        return broker.pageCache(partition, action)
+                .thenApply(report -> new Residencies(report.files(), report.isMeasured()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.tidemark.backend.Capability;
 import io.tidemark.broker.PageCacheReport;
 import io.tidemark.broker.config.TieringConfigs;
 import io.tidemark.broker.disk.PageCacheAction;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.faults.control.BrokerCommand.AppendUnverified;
 import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
 import io.tidemark.broker.faults.control.BrokerCommand.ControlPageCache;
@@ -703,10 +704,9 @@ public final class Node {
         String task = action.name().toLowerCase(Locale.ROOT) + (action == PageCacheAction.LOOK ? " at" : "")
                 + " the page cache of " + partition + " on " + this;
         try {
-            return new PageCacheReport(
-                    id,
-                    partition,
-                    Outcome.await(current.send(new ControlPageCache(partition, action)), timeout.toMillis(), task));
+            Residencies cached =
+                    Outcome.await(current.send(new ControlPageCache(partition, action)), timeout.toMillis(), task);
+            return new PageCacheReport(id, partition, cached.files(), cached.areMeasured());
         } catch (ClusterException e) {
             if (e.getCause() instanceof UnsupportedOperationException) {
                 throw new UnsupportedOperationException(e.getMessage(), e);

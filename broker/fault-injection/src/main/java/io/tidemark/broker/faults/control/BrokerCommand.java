@@ -1,17 +1,16 @@
 package io.tidemark.broker.faults.control;
 
 import io.tidemark.broker.disk.PageCacheAction;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.faults.network.ClientActivity;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.Metric;
-import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TierSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -48,10 +47,9 @@ public sealed interface BrokerCommand<R> extends NodeCommand<R> {
      * Inspects or changes the page cache of a replica's segments. The reply is how much of each segment is cached
      * afterwards, by file name.
      */
-    record ControlPageCache(TopicPartition partition, PageCacheAction action)
-            implements BrokerCommand<SortedMap<String, PageResidency>> {
+    record ControlPageCache(TopicPartition partition, PageCacheAction action) implements BrokerCommand<Residencies> {
         @Override
-        public CompletableFuture<SortedMap<String, PageResidency>> runOn(ControlledNode node) {
+        public CompletableFuture<Residencies> runOn(ControlledNode node) {
             return node.pageCache(partition, action);
         }
     }

@@ -1,16 +1,15 @@
 package io.tidemark.broker.faults.control;
 
 import io.tidemark.broker.disk.PageCacheAction;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.Metric;
-import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TierSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -35,7 +34,7 @@ public interface ControlledNode {
      *
      * @return how much of each segment is cached afterwards, by file name
      */
-    CompletableFuture<SortedMap<String, PageResidency>> pageCache(TopicPartition partition, PageCacheAction action);
+    CompletableFuture<Residencies> pageCache(TopicPartition partition, PageCacheAction action);
 
     /**
      * Appends a batch to a partition that the node leads, without verifying the transaction with its coordinator.

@@ -57,7 +57,6 @@ import io.tidemark.broker.protocol.MessageWriter;
 import io.tidemark.broker.types.PageResidency;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -257,13 +256,12 @@ public final class CommandEncoding {
             },
             in -> new PageResidency(LONG.read(in), LONG.read(in)));
 
-    private static final Encoding<SortedMap<String, PageResidency>> RESIDENCIES = Encoding.of(
-            (out, files) -> {
-                BOOLEAN.write(out, Residencies.areMeasured(files));
-                Encodings.sortedMapOf(TEXT, RESIDENCY).write(out, files);
+    private static final Encoding<Residencies> RESIDENCIES = Encoding.of(
+            (out, cached) -> {
+                Encodings.sortedMapOf(TEXT, RESIDENCY).write(out, cached.files());
+                BOOLEAN.write(out, cached.areMeasured());
             },
-            in -> Residencies.of(
-                    BOOLEAN.read(in), Encodings.sortedMapOf(TEXT, RESIDENCY).read(in)));
+            in -> new Residencies(Encodings.sortedMapOf(TEXT, RESIDENCY).read(in), BOOLEAN.read(in)));
 
     /** The replies of the commands that have one. The others are only confirmed. */
     static final Map<Class<?>, Encoding<?>> REPLIES = Map.of(

@@ -225,8 +225,9 @@ class WireEncodingTest {
         assertThat(roundTrip(CommandEncoding.replyTo(new TakeSnapshot()), report))
                 .isEqualTo(report);
         assertThat(roundTrip(
-                        CommandEncoding.replyTo(new ControlPageCache(ORDERS, PageCacheAction.LOOK)),
-                        new TreeMap<>(Map.of("0.log", new PageResidency(1, 2)))))
+                                CommandEncoding.replyTo(new ControlPageCache(ORDERS, PageCacheAction.LOOK)),
+                                new Residencies(new TreeMap<>(Map.of("0.log", new PageResidency(1, 2))), true))
+                        .files())
                 .isEqualTo(Map.of("0.log", new PageResidency(1, 2)));
         assertThat(roundTrip(CommandEncoding.replyTo(new AppendUnverified(ORDERS, ByteBuffer.allocate(0))), 5L))
                 .isEqualTo(5);
@@ -252,7 +253,8 @@ class WireEncodingTest {
     void residencyStaysMeasuredOrModelled() {
         var reply = CommandEncoding.replyTo(new ControlPageCache(ORDERS, PageCacheAction.LOOK));
         for (boolean isMeasured : List.of(true, false)) {
-            assertThat(Residencies.areMeasured(roundTrip(reply, Residencies.of(isMeasured, Map.of()))))
+            assertThat(roundTrip(reply, new Residencies(new TreeMap<>(), isMeasured))
+                            .areMeasured())
                     .isEqualTo(isMeasured);
         }
     }

@@ -2,6 +2,7 @@ package io.tidemark.internal.nodes.backends.apache;
 
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.disk.PageCacheAction;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.faults.control.ControlledNode;
 import io.tidemark.broker.faults.control.FaultCommand.HealDisk;
 import io.tidemark.broker.faults.control.FaultCommand.InjectDiskFault;
@@ -14,7 +15,6 @@ import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.message.BrokerHeartbeatRequest;
 import io.tidemark.broker.types.Metric;
-import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.nodes.backends.proxy.NodeProxy;
@@ -22,7 +22,6 @@ import java.io.Closeable;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -128,8 +127,7 @@ final class KafkaCommands implements ControlledNode, Closeable {
     }
 
     @Override
-    public CompletableFuture<SortedMap<String, PageResidency>> pageCache(
-            TopicPartition partition, PageCacheAction action) {
+    public CompletableFuture<Residencies> pageCache(TopicPartition partition, PageCacheAction action) {
         throw refused("control the page cache");
     }
 

@@ -1,6 +1,7 @@
 package io.tidemark.internal.nodes.backends.existing;
 
 import io.tidemark.broker.disk.PageCacheAction;
+import io.tidemark.broker.disk.Residencies;
 import io.tidemark.broker.faults.control.ControlledNode;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeCommand;
@@ -8,7 +9,6 @@ import io.tidemark.broker.faults.control.NodeFaults;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.Metric;
-import io.tidemark.broker.types.PageResidency;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TopicPartition;
@@ -21,7 +21,6 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -148,8 +147,7 @@ final class ExistingNode implements BackendNode, ControlledNode {
     }
 
     @Override
-    public CompletableFuture<SortedMap<String, PageResidency>> pageCache(
-            TopicPartition partition, PageCacheAction action) {
+    public CompletableFuture<Residencies> pageCache(TopicPartition partition, PageCacheAction action) {
         throw refused("control the page cache of");
     }
 
