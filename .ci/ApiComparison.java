@@ -86,6 +86,8 @@ final class ApiComparison {
             }
             if (newClasses.containsKey(name) && !keepsComponents(oldClasses.get(name), newClasses.get(name))) {
                 breaks.add("the type: " + OTHER_COMPONENTS);
+                // A record that becomes a class also loses java.lang.Record, which is the same break.
+                breaks.remove("the superclass: SUPERCLASS_REMOVED");
             }
             breaks.removeIf(line -> isNamedIn(steps, name, line));
             if (!breaks.isEmpty()) {
@@ -139,7 +141,9 @@ final class ApiComparison {
 
     /** A record pattern names all components in their order, even if a constructor with the former ones is kept. */
     private static boolean keepsComponents(ClassFile before, ClassFile after) {
-        return before.getAttribute("Record") == null || instanceFields(before).equals(instanceFields(after));
+        return before.getAttribute("Record") == null
+                || (after.getAttribute("Record") != null
+                        && instanceFields(before).equals(instanceFields(after)));
     }
 
     private static List<String> instanceFields(ClassFile type) {
