@@ -32,6 +32,11 @@ public final class ClusterInternals {
         return cluster.handleOf(node);
     }
 
+    /** Runs a heal or a step of a {@link FaultPlayer} while the cluster has no other heal, reset or step. */
+    public static void inTurn(Cluster cluster, Runnable task) {
+        cluster.services().inTurn(task);
+    }
+
     /** Returns the one object of a type that a cluster has. It outlasts resets. */
     public static <T> T attached(Cluster cluster, Class<T> type, Supplier<T> first) {
         return type.cast(cluster.attachments.computeIfAbsent(type, unused -> first.get()));

@@ -7,7 +7,7 @@ import io.tidemark.broker.types.ApiStatus;
  * continues after them.
  *
  * <pre>{@code
- * FaultPlayer.inTurn(cluster, () -> cluster.broker(2).kill());
+ * ClusterInternals.inTurn(cluster, () -> cluster.broker(2).kill());
  * }</pre>
  *
  * @hidden
@@ -18,9 +18,4 @@ import io.tidemark.broker.types.ApiStatus;
 public interface FaultPlayer extends ClusterService {
     /** Returns false if it injects no more faults, so that a reset removes it. */
     boolean isPlaying();
-
-    /** Runs a step of a player while the cluster has no heal, no reset and no other step. */
-    static void inTurn(Cluster cluster, Runnable step) {
-        cluster.services().inTurn(step);
-    }
 }

@@ -4,7 +4,6 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterNode;
 import io.tidemark.ClusterService;
-import io.tidemark.FaultPlayer;
 import io.tidemark.OpenTransaction;
 import io.tidemark.internal.lifecycle.ClusterHealing;
 import io.tidemark.internal.lifecycle.RunningCluster;
@@ -96,7 +95,7 @@ final class FaultSet implements AutoCloseable {
      * @throws io.tidemark.errors.ClusterException if the cluster has not recovered after 60 seconds
      */
     void heal() {
-        FaultPlayer.inTurn(cluster, () -> {
+        ClusterInternals.inTurn(cluster, () -> {
             if (running.healing()
                     .heal(steps, HEAL_TIMEOUT, node -> listener.accept(ClusterInternals.handleOf(cluster, node)))) {
                 cluster.services().all().forEach(ClusterService::heal);
@@ -119,7 +118,7 @@ final class FaultSet implements AutoCloseable {
             heal();
             for (Runnable abort = aborts.poll(); abort != null; abort = aborts.poll()) {
                 Runnable due = abort;
-                FaultPlayer.inTurn(cluster, () -> running.healing().whenUndisturbed(due));
+                ClusterInternals.inTurn(cluster, () -> running.healing().whenUndisturbed(due));
             }
         } finally {
             if (wasInterrupted) {

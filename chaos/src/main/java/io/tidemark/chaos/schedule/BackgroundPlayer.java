@@ -1,6 +1,7 @@
 package io.tidemark.chaos.schedule;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterInternals;
 import io.tidemark.FaultPlayer;
 import io.tidemark.broker.time.Threads;
 import io.tidemark.chaos.Chaos;
@@ -101,7 +102,7 @@ final class BackgroundPlayer implements FaultPlayer {
         long beforeNanos = SystemTime.nanos();
         AtomicBoolean isInTime = new AtomicBoolean();
         try {
-            FaultPlayer.inTurn(cluster, () -> {
+            ClusterInternals.inTurn(cluster, () -> {
                 isInTime.set(!isStopped);
                 if (isInTime.get() && !isLeftOut(step)) {
                     begun.add(step);
