@@ -745,6 +745,16 @@
                   <doclint>none</doclint>
                   <quiet>true</quiet>
                   <use>false</use>
+                  <groups>
+                    <group>
+                      <title>Core</title>
+                      <packages>io.tidemark:io.tidemark.junit5:io.tidemark.spring:io.tidemark.assertions:io.tidemark.clients:io.tidemark.errors:io.tidemark.requests:io.tidemark.settings:io.tidemark.state:io.tidemark.chaos:io.tidemark.chaos.schedule:io.tidemark.chaos.exactlyonce</packages>
+                    </group>
+                    <group>
+                      <title>Extras</title>
+                      <packages>io.tidemark*</packages>
+                    </group>
+                  </groups>
                   <!-- The API, as samples/docs/versions.md lists it. The tag @hidden leaves out its internal types. -->
                   <sourceFileIncludes>
                     <sourceFileInclude>io/tidemark/*.java</sourceFileInclude>
