@@ -15,8 +15,6 @@
   <properties>
     <module.name>io.tidemark.registry</module.name>
     <release.skip>false</release.skip>
-    <!-- The jar of an earlier build may have the private libraries already. -->
-    <maven.jar.forceCreation>true</maven.jar.forceCreation>
   </properties>
 
   <dependencies>
@@ -28,6 +26,7 @@
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>${jackson.version}</version>
+      <scope>test</scope>
     </dependency>
     <!-- The serdes of a format bring its libraries. -->
     <dependency>
@@ -115,34 +114,7 @@
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>private-libraries</id>
-            <phase>${relocation.phase}</phase>
-            <configuration>
-              <artifactSet>
-                <includes>
-                  <include>com.fasterxml.jackson.core:*</include>
-                </includes>
-              </artifactSet>
-              <relocations>
-                <relocation>
-                  <pattern>com.fasterxml.jackson</pattern>
-                  <shadedPattern>${module.name}.shaded.jackson</shadedPattern>
-                </relocation>
-              </relocations>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- The tests share Jackson's types with the registry, and the jar of a release has them relocated. -->
-          <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -38,10 +38,12 @@
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-chaos</artifactId>
     </dependency>
+    <!-- Avro needs it. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
       <version>${jackson.version}</version>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -124,6 +124,8 @@ class UnusedFeaturesTest {
                 "io.tidemark.broker.log.remote",
                 "io.tidemark.broker.protocol.message.CreateAclsRequest",
                 "io.tidemark.broker.share.deadletter",
+                "io.tidemark.broker.text.JsonReader",
+                "io.tidemark.broker.text.JsonValue",
                 "io.tidemark.broker.tiering",
                 "io.tidemark.chaos.exactlyonce",
                 "io.tidemark.chaos.internal.proxy",
@@ -176,6 +178,12 @@ class UnusedFeaturesTest {
                 .filter(name -> name.startsWith(prefix) && !name.contains("$$Lambda"))
                 .map(name -> name.substring(prefix.length()))
                 .toList();
+    }
+
+    /** The package of jose4j depends on whether the broker's jar is relocated. */
+    @Test
+    void theLibraryForOauthTokensIsNotLoaded() {
+        assertThat(classes).noneMatch(name -> name.contains(".jose4j."));
     }
 
     @Test

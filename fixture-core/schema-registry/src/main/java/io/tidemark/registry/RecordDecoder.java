@@ -1,6 +1,6 @@
 package io.tidemark.registry;
 
-import io.tidemark.registry.internal.format.Json;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.registry.internal.format.ParsedSchema;
 import io.tidemark.registry.internal.store.RegistryState;
 import io.tidemark.registry.internal.store.SchemaStore;
@@ -88,7 +88,7 @@ record RecordDecoder(
     }
 
     private String plain(ParsedSchema schema, byte[] bytes) {
-        return Json.write(interprets ? schema.meaningOf(bytes) : bytes);
+        return JsonValue.of(interprets ? schema.meaningOf(bytes) : bytes).toString();
     }
 
     /** The header has the bytes that would otherwise begin the data. */

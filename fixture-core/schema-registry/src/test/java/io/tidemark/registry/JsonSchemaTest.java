@@ -3,7 +3,6 @@ package io.tidemark.registry;
 import static io.tidemark.registry.Schemas.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.registry.internal.format.Json;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,7 +46,8 @@ class JsonSchemaTest extends ServedInMemory {
             })
     void patternMeansWhatItDoesInEcmaScript(String pattern, String matching, String other) {
         String closed = "'type':'object','additionalProperties':false,";
-        registerAndServe("a", json(closed + "'patternProperties':{" + Json.write(pattern) + ":{'type':'string'}}"));
+        registerAndServe(
+                "a", json(closed + "'patternProperties':{" + JacksonJson.write(pattern) + ":{'type':'string'}}"));
 
         rest.register("a", json(closed + "'properties':{'" + matching + "':{'type':'null'}}"))
                 .hasError(40901, "NOT_COVERED");

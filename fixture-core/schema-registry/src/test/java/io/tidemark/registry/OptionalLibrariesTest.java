@@ -3,11 +3,9 @@ package io.tidemark.registry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.DynamicMessage;
 import io.tidemark.broker.pattern.BoundedPattern;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.registry.internal.format.Formats;
 import io.tidemark.registry.schema.SchemaType;
 import java.lang.reflect.Method;
@@ -21,12 +19,7 @@ import org.junit.jupiter.api.Test;
 class OptionalLibrariesTest {
     @Test
     void missingFormatNamesItsLibraryAndOthersWork() throws Exception {
-        URL[] jars = Stream.of(
-                        Formats.class,
-                        BoundedPattern.class,
-                        JsonNode.class,
-                        JsonProcessingException.class,
-                        JsonProperty.class)
+        URL[] jars = Stream.of(Formats.class, BoundedPattern.class, JsonValue.class)
                 .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                 .toArray(URL[]::new);
         try (URLClassLoader loader = new URLClassLoader(jars, ClassLoader.getPlatformClassLoader())) {

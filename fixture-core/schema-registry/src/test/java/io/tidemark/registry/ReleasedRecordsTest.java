@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.internal.store.SchemaStore;
 import io.tidemark.registry.internal.store.StoreRecord;
 import io.tidemark.registry.schema.Compatibility;
@@ -107,7 +106,7 @@ class ReleasedRecordsTest extends ServedInMemory {
         for (String line : Files.readAllLines(Path.of("src/test/resources/released/records", file))) {
             String[] parts = line.split("\t", 2);
             log.append(new StoreRecord(parts[0], parts[1]));
-            values.put(Json.parse(parts[0]).path("subject").asText(), Json.parse(parts[1]));
+            values.put(JacksonJson.parse(parts[0]).path("subject").asText(), JacksonJson.parse(parts[1]));
         }
         store.load();
         return values;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
-import io.tidemark.registry.internal.format.Json;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,7 +62,7 @@ class ReleasedRegistryIT {
 
             String place = name + ":" + (i + 1) + " " + request[0] + " " + request[1];
             assertThat(reply.status()).as("%s: %s", place, reply.body()).isEqualTo(Integer.parseInt(expected[0]));
-            assertContains(Json.parse(reply.body()), Json.parse(expected[1]), place + " ");
+            assertContains(JacksonJson.parse(reply.body()), JacksonJson.parse(expected[1]), place + " ");
         }
     }
 

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.schema.SchemaSource;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,7 +23,7 @@ record Rest(String url) {
 
         JsonNode at(String pointer) {
             assertThat(status).as(body).isEqualTo(200);
-            return Json.parse(body).at(pointer);
+            return JacksonJson.parse(body).at(pointer);
         }
 
         int id() {
@@ -32,7 +31,9 @@ record Rest(String url) {
         }
 
         void hasError(int code, String... words) {
-            assertThat(Json.parse(body).path("error_code").asInt()).as(body).isEqualTo(code);
+            assertThat(JacksonJson.parse(body).path("error_code").asInt())
+                    .as(body)
+                    .isEqualTo(code);
             assertThat(String.valueOf(code)).startsWith(String.valueOf(status));
             for (String word : words) {
                 assertThat(body).contains(word);
@@ -58,10 +59,10 @@ record Rest(String url) {
     }
 
     static byte[] bodyOf(SchemaSource schema, String fields) {
-        ObjectNode body = (ObjectNode) Json.parse("{" + fields.replace('\'', '"') + "}");
+        ObjectNode body = (ObjectNode) JacksonJson.parse("{" + fields.replace('\'', '"') + "}");
         body.put("schema", schema.text()).put("schemaType", schema.type().name());
-        body.set("references", Json.of(schema.references()));
-        return Json.write(body).getBytes(StandardCharsets.UTF_8);
+        body.set("references", JacksonJson.of(schema.references()));
+        return JacksonJson.write(body).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Returns the text of the latest version. */

@@ -9,7 +9,6 @@ import static io.tidemark.registry.Schemas.proto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaType;
 import java.io.IOException;
@@ -283,7 +282,7 @@ class RestApiTest extends ServedInMemory {
     }
 
     private List<String> listed(String query) {
-        return Json.elements(rest.send("GET /schemas?" + query).at("")).stream()
+        return JacksonJson.elements(rest.send("GET /schemas?" + query).at("")).stream()
                 .map(schema -> schema.path("subject").asText() + " " + schema.path("version"))
                 .toList();
     }

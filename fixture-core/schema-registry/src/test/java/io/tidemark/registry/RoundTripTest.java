@@ -7,7 +7,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.TextFormat;
-import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaType;
 import java.io.IOException;
@@ -62,7 +61,7 @@ class RoundTripTest extends ServedInMemory {
             random = new Random(seed);
             List<ByteString> strings = new ArrayList<>();
             JsonNode tree = type == SchemaType.AVRO ? avroRecord(3) : jsonSchema(3);
-            String text = type == SchemaType.PROTOBUF ? protoFile(strings) : Json.write(tree);
+            String text = type == SchemaType.PROTOBUF ? protoFile(strings) : JacksonJson.write(tree);
             try {
                 String served = registerAndServe("s" + seed, SchemaSource.of(type, text));
 
@@ -75,7 +74,7 @@ class RoundTripTest extends ServedInMemory {
                                     .map(name -> name.group())
                                     .toList());
                 } else {
-                    assertThat(Json.parse(served)).isEqualTo(Json.parse(text));
+                    assertThat(JacksonJson.parse(served)).isEqualTo(JacksonJson.parse(text));
                 }
             } catch (AssertionError e) {
                 throw new AssertionError("Seed " + seed + " has failed with " + text, e);
@@ -116,7 +115,7 @@ class RoundTripTest extends ServedInMemory {
 
     private ObjectNode avroRecord(int depth) {
         ObjectNode record =
-                Json.object().put("type", "record").put("name", name()).put("doc", jsonText());
+                JacksonJson.object().put("type", "record").put("name", name()).put("doc", jsonText());
         ArrayNode fields = record.putArray("fields");
         for (int count = random.nextInt(4); count > 0; count--) {
             ObjectNode field = fields.addObject().put("name", name()).put("note", jsonText());
@@ -134,7 +133,7 @@ class RoundTripTest extends ServedInMemory {
     }
 
     private ObjectNode jsonSchema(int depth) {
-        ObjectNode schema = Json.object().put("title", jsonText());
+        ObjectNode schema = JacksonJson.object().put("title", jsonText());
         switch (random.nextInt(depth == 0 ? 3 : 7)) {
             case 0 -> schema.putArray("enum").add(jsonText()).add(random.nextLong());
             case 1 -> schema.put("multipleOf", BigDecimal.valueOf(1 + random.nextInt(1000), random.nextInt(400)));

@@ -2,11 +2,10 @@ package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterNode;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.chaos.Chaos;
-import io.tidemark.standalone.ClusterJson.GroupJson;
-import io.tidemark.standalone.ClusterJson.NodeJson;
-import io.tidemark.standalone.ClusterJson.PartitionJson;
-import io.tidemark.standalone.ClusterJson.TransactionJson;
+import io.tidemark.state.ClientConnections;
 import io.tidemark.state.PartitionState;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +37,7 @@ final class ClusterApi {
     }
 
     /**
-     * Returns the answer, in a form that can be written as JSON.
+     * Returns the answer, in a form that {@link JsonValue#of} converts.
      *
      * @throws RequestException if there is no such request, or if it is invalid
      * @throws IllegalStateException if the cluster is in the wrong state for it, for example if a node to kill is down
@@ -92,7 +91,7 @@ final class ClusterApi {
         if (parts == 3) {
             act(node, request);
         }
-        return NodeJson.of(node, addresses.apply(node));
+        return ClusterJson.node(node, addresses.apply(node));
     }
 
     private static void act(ClusterNode node, Request request) {
@@ -140,7 +139,7 @@ final class ClusterApi {
         try {
             return parts == 2
                     ? partitions(cluster.topic(topic).snapshot())
-                    : PartitionJson.of(cluster.partition(topic, partition).snapshot());
+                    : ClusterJson.partition(cluster.partition(topic, partition).snapshot());
         } catch (IllegalArgumentException e) {
             throw RequestException.notFound(String.valueOf(e.getMessage()));
         }
@@ -153,7 +152,7 @@ final class ClusterApi {
         }
         return cluster.transaction(request.name())
                 .snapshotIfPresent()
-                .map(state -> TransactionJson.of(cluster, state))
+                .map(state -> ClusterJson.transaction(cluster, state))
                 .orElseThrow(() -> RequestException.notFound("No running broker knows the transactional id ["
                         + request.name() + "], only " + cluster.transactionalIds()
                         + ". It needs a producer that has initialized it, and a coordinator that runs"));
@@ -162,7 +161,7 @@ final class ClusterApi {
     private Object onGroups(Request request) {
         request.requireMethod(GET);
         try {
-            return request.name().isEmpty() ? cluster.groupIds() : GroupJson.of(cluster.group(request.name()));
+            return request.name().isEmpty() ? cluster.groupIds() : ClusterJson.group(cluster.group(request.name()));
         } catch (IllegalArgumentException e) {
             throw RequestException.notFound("No running broker knows the group [" + request.name() + "], only "
                     + cluster.groupIds() + ". A group needs a member or an offset, and a coordinator that runs");
@@ -172,7 +171,8 @@ final class ClusterApi {
     private Object onConnections(Request request) {
         request.requireMethod(GET);
         try {
-            return cluster.connectionsOf(request.name());
+            ClientConnections connections = cluster.connectionsOf(request.name());
+            return JsonObject.EMPTY.with("open", connections.open()).with("opened", connections.opened());
         } catch (IllegalArgumentException e) {
             throw RequestException.notFound(String.valueOf(e.getMessage()));
         }
@@ -192,8 +192,8 @@ final class ClusterApi {
         }
     }
 
-    private static List<PartitionJson> partitions(List<PartitionState> states) {
-        return states.stream().map(PartitionJson::of).toList();
+    private static List<JsonValue> partitions(List<PartitionState> states) {
+        return states.stream().map(ClusterJson::partition).toList();
     }
 
     private Object onCluster(Request request) {
@@ -216,12 +216,12 @@ final class ClusterApi {
         return state();
     }
 
-    private ClusterJson state() {
-        return new ClusterJson(
-                bootstrapServers(),
-                cluster.clusterId(),
-                ClusterJson.nodes(cluster.brokers(), this::clientAddress),
-                ClusterJson.nodes(cluster.controllers(), ClusterNode::address));
+    private JsonValue state() {
+        return JsonObject.EMPTY
+                .with("bootstrapServers", bootstrapServers())
+                .with("clusterId", cluster.clusterId())
+                .with("brokers", ClusterJson.nodes(cluster.brokers(), this::clientAddress))
+                .with("controllers", ClusterJson.nodes(cluster.controllers(), ClusterNode::address));
     }
 
     /** Returns the address for clients. */

@@ -1,10 +1,11 @@
 package io.tidemark.standalone;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.internal.support.http.GuardedServer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import org.slf4j.Logger;
@@ -23,7 +24,6 @@ final class ControlServer {
     private static final int FAILED = 500;
 
     private final ClusterApi api;
-    private final ObjectMapper json = new ObjectMapper();
 
     private ControlServer(ClusterApi api) {
         this.api = api;
@@ -71,6 +71,10 @@ final class ControlServer {
     }
 
     private void send(HttpExchange exchange, int status, Object answer) throws IOException {
-        GuardedServer.send(exchange, status, "application/json", json.writeValueAsBytes(answer));
+        GuardedServer.send(
+                exchange,
+                status,
+                "application/json",
+                JsonValue.of(answer).toString().getBytes(StandardCharsets.UTF_8));
     }
 }

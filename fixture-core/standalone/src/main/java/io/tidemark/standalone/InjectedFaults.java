@@ -2,6 +2,8 @@ package io.tidemark.standalone;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterInternals;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.DeclaredFault;
 import io.tidemark.chaos.schedule.FaultText;
@@ -21,28 +23,26 @@ final class InjectedFaults {
     private final NavigableMap<Integer, Injected> all = new ConcurrentSkipListMap<>();
     private int lastId;
 
-    /**
-     * A fault in the form in which it is sent as JSON.
-     *
-     * @param triggerCount null for a fault that needs no trigger, such as a kill
-     */
-    record FaultJson(int id, String fault, @Nullable Long triggerCount, boolean healed) {}
-
     /** @param ended the state at the heal, because later faults of the same disk would add to the count */
     private record Injected(
             int id,
             FaultText text,
             Chaos chaos,
             List<DeclaredFault> declared,
-            @Nullable FaultJson ended) {
-        FaultJson json() {
+            @Nullable JsonValue ended) {
+        JsonValue json() {
             return ended == null ? json(false) : ended;
         }
 
-        FaultJson json(boolean healed) {
+        /** The count is null for a fault that needs no trigger, such as a kill. */
+        JsonValue json(boolean healed) {
             long count =
                     declared.stream().mapToLong(DeclaredFault::triggerCount).sum();
-            return new FaultJson(id, text.toString(), declared.isEmpty() ? null : count, healed);
+            return JsonObject.EMPTY
+                    .with("id", id)
+                    .with("fault", text.toString())
+                    .with("triggerCount", declared.isEmpty() ? null : count)
+                    .with("healed", healed);
         }
     }
 
@@ -51,7 +51,7 @@ final class InjectedFaults {
     }
 
     /** Injects the fault that a text describes. A refused one is not closed, because its heal could move leaders. */
-    synchronized FaultJson inject(String body) {
+    synchronized JsonValue inject(String body) {
         try {
             FaultText text = FaultText.parse(body);
             Chaos chaos = Chaos.on(cluster);
@@ -66,16 +66,16 @@ final class InjectedFaults {
         }
     }
 
-    List<FaultJson> list() {
+    List<JsonValue> list() {
         return all.values().stream().map(Injected::json).toList();
     }
 
-    FaultJson get(int id) {
+    JsonValue get(int id) {
         return find(id).json();
     }
 
     /** @throws IllegalStateException if a transaction cannot be aborted now; or after the heal, if the fault had to be triggered and was not */
-    synchronized FaultJson heal(int id) {
+    synchronized JsonValue heal(int id) {
         Injected fault = find(id);
         if (fault.ended() == null
                 && fault.text().isTransaction()

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
 import io.tidemark.assertions.TidemarkAssertions;
-import io.tidemark.standalone.ClusterJson.TransactionJson;
 import org.junit.jupiter.api.Test;
 
 class TransactionJsonIT {
@@ -23,11 +22,13 @@ class TransactionJsonIT {
                     .hasState("CompleteCommit")
                     .isNotHanging();
             var committed = cluster.transaction("shop").snapshot();
-            assertThat(TransactionJson.of(cluster, committed).hanging()).isFalse();
+            assertThat(ClusterJson.transaction(cluster, committed).path("hanging"))
+                    .hasToString("false");
 
             cluster.broker(2).stop();
 
-            assertThat(TransactionJson.of(cluster, committed).hanging()).isNull();
+            assertThat(ClusterJson.transaction(cluster, committed).path("hanging"))
+                    .hasToString("null");
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.tidemark.internal.content.security;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.internal.support.http.GuardedServer;
 import io.tidemark.internal.support.http.Parameters;
 import java.io.IOException;
@@ -97,18 +98,20 @@ final class TokenServer implements AutoCloseable {
         }
         String[] login = login(exchange, form);
         if (!isIssuing) {
-            answer(exchange, UNAVAILABLE, "{\"error\":\"temporarily_unavailable\"}");
+            answer(exchange, UNAVAILABLE, error("temporarily_unavailable"));
         } else if (!"client_credentials".equals(form.get("grant_type"))) {
-            answer(exchange, BAD_REQUEST, "{\"error\":\"unsupported_grant_type\"}");
+            answer(exchange, BAD_REQUEST, error("unsupported_grant_type"));
         } else if (!isPassword.test(login[0], login[1])) {
-            answer(exchange, UNAUTHORIZED, "{\"error\":\"invalid_client\"}");
+            answer(exchange, UNAUTHORIZED, error("invalid_client"));
         } else {
             String token = issuer.issue(login[0], form.getOrDefault("scope", ""), System.currentTimeMillis());
             answer(
                     exchange,
                     OK,
-                    "{\"access_token\":\"" + token + "\",\"token_type\":\"Bearer\",\"expires_in\":"
-                            + TokenIssuer.LIFETIME_SECONDS + "}");
+                    JsonObject.EMPTY
+                            .with("access_token", token)
+                            .with("token_type", "Bearer")
+                            .with("expires_in", TokenIssuer.LIFETIME_SECONDS));
         }
     }
 
@@ -135,11 +138,16 @@ final class TokenServer implements AutoCloseable {
     /** Answers with an error whose description has only the characters that RFC 6749 allows in it. */
     private static void refuse(HttpExchange exchange, int status, String why) throws IOException {
         String description = why.replaceAll("[^ -~]|[\"\\\\]", "?");
-        answer(exchange, status, "{\"error\":\"invalid_request\",\"error_description\":\"" + description + "\"}");
+        answer(exchange, status, error("invalid_request").with("error_description", description));
     }
 
-    private static void answer(HttpExchange exchange, int status, String json) throws IOException {
-        GuardedServer.send(exchange, status, "application/json", json.getBytes(StandardCharsets.UTF_8));
+    private static JsonObject error(String code) {
+        return JsonObject.EMPTY.with("error", code);
+    }
+
+    /** @param json a JSON value, or the text of one */
+    private static void answer(HttpExchange exchange, int status, Object json) throws IOException {
+        GuardedServer.send(exchange, status, "application/json", json.toString().getBytes(StandardCharsets.UTF_8));
     }
 
     /** Stops the server and removes its address from the system property. */

@@ -1,7 +1,16 @@
 package io.tidemark.registry.internal.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.DoubleNode;
+import static io.tidemark.broker.text.JsonValue.Kind.ARRAY;
+import static io.tidemark.broker.text.JsonValue.Kind.BOOLEAN;
+import static io.tidemark.broker.text.JsonValue.Kind.MISSING;
+import static io.tidemark.broker.text.JsonValue.Kind.NULL;
+import static io.tidemark.broker.text.JsonValue.Kind.NUMBER;
+import static io.tidemark.broker.text.JsonValue.Kind.OBJECT;
+import static io.tidemark.broker.text.JsonValue.Kind.STRING;
+
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonLiteral;
+import java.math.BigInteger;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -19,10 +28,10 @@ final class AvroDefaults {
     private final Set<Schema> visited = Collections.newSetFromMap(new IdentityHashMap<>());
 
     /** By value and record. A default that needs itself does not fit. */
-    private final Map<JsonNode, Map<Schema, Boolean>> fitsRecord = new IdentityHashMap<>();
+    private final Map<JsonValue, Map<Schema, Boolean>> fitsRecord = new IdentityHashMap<>();
 
     /** By full name of the record and name of the field. */
-    private final Map<List<String>, JsonNode> defaults = new HashMap<>();
+    private final Map<List<String>, JsonValue> defaults = new HashMap<>();
 
     private int steps;
 
@@ -30,13 +39,13 @@ final class AvroDefaults {
 
     static void require(Schema schema) {
         AvroDefaults check = new AvroDefaults();
-        check.collect(schema, Json.parse(schema.toString()));
+        check.collect(schema, Json.parseAsWritten(schema.toString()));
         check.visit(schema);
     }
 
-    /** Reads the defaults from text: Avro keeps them as nodes of the user's Jackson, and ours is relocated. */
-    private void collect(Schema schema, JsonNode definition) {
-        if (definition.isTextual()) {
+    /** Reads the defaults from text: Avro keeps them as nodes of Jackson, which its API does not return. */
+    private void collect(Schema schema, JsonValue definition) {
+        if (definition.is(STRING)) {
             return;
         }
         switch (schema.getType()) {
@@ -55,20 +64,18 @@ final class AvroDefaults {
         }
     }
 
-    private void collect(Schema record, Schema.Field field, JsonNode definition) {
-        JsonNode value = definition.get("default");
-        if (value != null) {
+    private void collect(Schema record, Schema.Field field, JsonValue definition) {
+        JsonValue value = definition.path("default");
+        if (!value.is(MISSING)) {
             Schema.Type type = field.schema().getType();
             // Avro writes NaN and the infinities as text.
-            boolean isNumber = value.isTextual() && (type == Schema.Type.FLOAT || type == Schema.Type.DOUBLE);
-            defaults.put(
-                    List.of(record.getFullName(), field.name()),
-                    isNumber ? DoubleNode.valueOf(value.asDouble()) : value);
+            boolean isNumber = value.is(STRING) && (type == Schema.Type.FLOAT || type == Schema.Type.DOUBLE);
+            defaults.put(List.of(record.getFullName(), field.name()), isNumber ? JsonValue.of(0.0) : value);
         }
         collect(field.schema(), definition.path("type"));
     }
 
-    private @Nullable JsonNode defaultOf(Schema record, Schema.Field field) {
+    private @Nullable JsonValue defaultOf(Schema record, Schema.Field field) {
         return defaults.get(List.of(record.getFullName(), field.name()));
     }
 
@@ -86,47 +93,54 @@ final class AvroDefaults {
     }
 
     private void visit(Schema record, Schema.Field field) {
-        JsonNode value = defaultOf(record, field);
+        JsonValue value = defaultOf(record, field);
         if (value != null && !fits(field.schema(), value)) {
             String type = field.schema().getFullName();
             throw new IllegalArgumentException("field [" + field.name() + "] of record [" + record.getFullName()
                     + "] has the default [" + value + "], which is no value of its type [" + type + "]; "
-                    + (value.isNull() ? "make the type a union with \"null\"" : "correct or remove the default"));
+                    + (value.is(NULL) ? "make the type a union with \"null\"" : "correct or remove the default"));
         }
         visit(field.schema());
     }
 
-    private boolean fits(Schema schema, @Nullable JsonNode value) {
+    private boolean fits(Schema schema, @Nullable JsonValue value) {
         SchemaLimits.require(++steps, SchemaLimits.MAX_TOKENS, "steps to check the defaults of a schema");
         if (value == null) {
             return false;
         }
         return switch (schema.getType()) {
-            case NULL -> value.isNull();
-            case BOOLEAN -> value.isBoolean();
-            case INT -> value.isIntegralNumber() && value.canConvertToInt();
-            case LONG -> value.isIntegralNumber() && value.canConvertToLong();
-            case FLOAT, DOUBLE -> value.isNumber();
-            case STRING, BYTES, ENUM, FIXED -> value.isTextual();
-            case ARRAY -> value.isArray() && allFit(schema.getElementType(), value);
-            case MAP -> value.isObject() && allFit(schema.getValueType(), value);
+            case NULL -> value.is(NULL);
+            case BOOLEAN -> value.is(BOOLEAN);
+            case INT -> isWhole(value, Integer.SIZE);
+            case LONG -> isWhole(value, Long.SIZE);
+            case FLOAT, DOUBLE -> value.is(NUMBER);
+            case STRING, BYTES, ENUM, FIXED -> value.is(STRING);
+            case ARRAY -> value.is(ARRAY) && allFit(schema.getElementType(), value);
+            case MAP -> value.is(OBJECT) && allFit(schema.getValueType(), value);
             case UNION -> schema.getTypes().stream().anyMatch(branch -> fits(branch, value));
-            case RECORD -> value.isObject() && fitsRecord(schema, value);
+            case RECORD -> value.is(OBJECT) && fitsRecord(schema, value);
         };
     }
 
-    private boolean allFit(Schema schema, JsonNode values) {
-        return Json.elements(values).stream().allMatch(value -> fits(schema, value));
+    private static boolean isWhole(JsonValue value, int bits) {
+        return value instanceof JsonLiteral number
+                && number.is(NUMBER)
+                && !number.isDecimal()
+                && new BigInteger(number.text()).bitLength() < bits;
     }
 
-    private boolean fitsRecord(Schema record, JsonNode value) {
+    private boolean allFit(Schema schema, JsonValue values) {
+        return values.elements().stream().allMatch(value -> fits(schema, value));
+    }
+
+    private boolean fitsRecord(Schema record, JsonValue value) {
         Map<Schema, Boolean> byRecord = fitsRecord.computeIfAbsent(value, unknown -> new IdentityHashMap<>(2));
         Boolean fits = byRecord.putIfAbsent(record, false);
         if (fits == null) {
             fits = record.getFields().stream()
                     .allMatch(field -> fits(
                             field.schema(),
-                            value.has(field.name()) ? value.get(field.name()) : defaultOf(record, field)));
+                            value.has(field.name()) ? value.path(field.name()) : defaultOf(record, field)));
             byRecord.put(record, fits);
         }
         return fits;

@@ -1,6 +1,5 @@
 package io.tidemark.registry.internal.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -45,9 +44,8 @@ record AvroSchema(Schema schema, String canonical, Map<String, Schema> types) im
 
     @Override
     public String withTagsOf(ParsedSchema previous) {
-        JsonNode tagged = Json.parse(canonical);
-        JsonTags.copyInAvro(Json.parse(previous.canonical()), tagged);
-        return Json.write(tagged);
+        return JsonTags.copyInAvro(Json.parse(previous.canonical()), Json.parse(canonical))
+                .toString();
     }
 
     @Override

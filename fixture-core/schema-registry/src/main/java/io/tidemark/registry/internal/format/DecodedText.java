@@ -1,5 +1,6 @@
 package io.tidemark.registry.internal.format;
 
+import io.tidemark.broker.text.JsonValue;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,7 @@ final class DecodedText {
 
     /** Appends a number, boolean or string, or bytes in Base64. */
     DecodedText value(@Nullable Object value) throws IOException {
-        return add(value == null || value instanceof Long ? String.valueOf(value) : Json.write(value));
+        return add(JsonValue.of(value).toString());
     }
 
     /** Appends a comma unless an object or array has just begun. */

@@ -91,10 +91,9 @@ public final class Formats {
     }
 
     private static String libraries(SchemaType type) {
-        return switch (type) {
-            case AVRO -> "org.apache.avro:avro";
-            case JSON -> "com.fasterxml.jackson.core:jackson-databind";
-            case PROTOBUF -> "com.google.protobuf:protobuf-java and com.squareup.wire:wire-schema-jvm";
-        };
+        // JSON Schema needs no library.
+        return type == SchemaType.AVRO
+                ? "org.apache.avro:avro"
+                : "com.google.protobuf:protobuf-java and com.squareup.wire:wire-schema-jvm";
     }
 }

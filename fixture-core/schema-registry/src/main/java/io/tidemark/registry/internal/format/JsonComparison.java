@@ -1,9 +1,10 @@
 package io.tidemark.registry.internal.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static io.tidemark.broker.text.JsonValue.Kind.ARRAY;
+
 import io.tidemark.broker.pattern.BoundedPattern;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.registry.schema.RegistryError;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -48,12 +49,12 @@ final class JsonComparison {
             "additionalItems",
             "uniqueItems");
 
-    private final Map<JsonNode, JsonNode> targets;
+    private final Map<JsonValue, JsonValue> targets;
 
     /** The parts are kept, so that a recursive schema leads to the same objects again. */
-    private final Map<JsonNode, List<JsonNode>> conditions = new IdentityHashMap<>();
+    private final Map<JsonValue, List<JsonValue>> conditions = new IdentityHashMap<>();
 
-    private final Map<JsonNode, List<JsonNode>> alternatives = new IdentityHashMap<>();
+    private final Map<JsonValue, List<JsonValue>> alternatives = new IdentityHashMap<>();
 
     /** The pairs that are compatible if those are whose comparison is in progress, in the order of their visits. */
     private final Deque<Pair> visited = new ArrayDeque<>();
@@ -68,7 +69,7 @@ final class JsonComparison {
     private int steps;
 
     /** Equal text may have another meaning in another document, so the objects themselves are compared. */
-    private record Pair(JsonNode reader, JsonNode writer) {
+    private record Pair(JsonValue reader, JsonValue writer) {
         @Override
         public boolean equals(Object other) {
             return other instanceof Pair pair && reader == pair.reader && writer == pair.writer;
@@ -80,12 +81,12 @@ final class JsonComparison {
         }
     }
 
-    JsonComparison(Map<JsonNode, JsonNode> targets) {
+    JsonComparison(Map<JsonValue, JsonValue> targets) {
         this.targets = targets;
     }
 
     /** A missing schema allows everything. */
-    List<Violation> compare(JsonNode reader, JsonNode writer, String path) {
+    List<Violation> compare(JsonValue reader, JsonValue writer, String path) {
         Pair pair = new Pair(target(reader), target(writer));
         countSteps(1 + (pair.reader().size() + pair.writer().size()) / MEMBERS_OF_A_STEP);
         boolean isReported = path.startsWith("#");
@@ -110,8 +111,8 @@ final class JsonComparison {
     }
 
     /** Returns the number of the properties, constants and other members in the keywords of a schema. */
-    private static int memberCount(JsonNode schema) {
-        return Json.elements(schema).stream().mapToInt(JsonNode::size).sum();
+    private static int memberCount(JsonValue schema) {
+        return schema.elements().stream().mapToInt(JsonValue::size).sum();
     }
 
     /** Returns whether a pattern of {@code patternProperties} applies to a property. */
@@ -139,28 +140,28 @@ final class JsonComparison {
         }
     }
 
-    JsonNode target(JsonNode schema) {
+    JsonValue target(JsonValue schema) {
         return targets.getOrDefault(schema, schema);
     }
 
-    boolean allowsNothing(JsonNode schema) {
-        return target(schema).equals(BooleanNode.FALSE);
+    boolean allowsNothing(JsonValue schema) {
+        return target(schema).equals(Json.FALSE);
     }
 
-    boolean allowsAll(JsonNode schema) {
+    boolean allowsAll(JsonValue schema) {
         return !allowsNothing(schema)
                 && Json.names(target(schema)).stream()
                         .noneMatch(keyword -> STRUCTURE.contains(keyword) || JsonValueRules.isNumeric(keyword));
     }
 
-    boolean reads(JsonNode reader, JsonNode writer) {
+    boolean reads(JsonValue reader, JsonValue writer) {
         return compare(reader, writer, "").isEmpty();
     }
 
-    private List<Violation> compareParts(JsonNode reader, JsonNode writer, String path) {
-        List<JsonNode> demanded = conditions.computeIfAbsent(reader, this::conditionsOf);
-        List<JsonNode> promised = conditions.computeIfAbsent(writer, this::conditionsOf);
-        List<JsonNode> read = alternatives.computeIfAbsent(reader, JsonComparison::alternativesOf);
+    private List<Violation> compareParts(JsonValue reader, JsonValue writer, String path) {
+        List<JsonValue> demanded = conditions.computeIfAbsent(reader, this::conditionsOf);
+        List<JsonValue> promised = conditions.computeIfAbsent(writer, this::conditionsOf);
+        List<JsonValue> read = alternatives.computeIfAbsent(reader, JsonComparison::alternativesOf);
         if (isSplit(reader, demanded) || isSplit(writer, promised)) {
             boolean isRead = demanded.stream().allMatch(one -> promised.stream().anyMatch(other -> reads(one, other)))
                     || !isSplit(reader, demanded)
@@ -168,9 +169,9 @@ final class JsonComparison {
                             && read.stream().anyMatch(one -> reads(one, writer));
             return isRead ? List.of() : combined(demanded.size() > promised.size(), "PRODUCT_TYPE_EXTENDED", path);
         }
-        List<JsonNode> written = alternatives.computeIfAbsent(writer, JsonComparison::alternativesOf);
+        List<JsonValue> written = alternatives.computeIfAbsent(writer, JsonComparison::alternativesOf);
         // Confluent refuses these two changes of form even if the reader allows every document of the writer.
-        boolean writesAnyOf = writer.has("anyOf") || writer.path("type").isArray();
+        boolean writesAnyOf = writer.has("anyOf") || writer.path("type").is(ARRAY);
         if (reader.has("oneOf") && writesAnyOf && read.size() > 1 && written.size() > 1) {
             return List.of(new Violation("COMBINED_TYPE_CHANGED", path));
         }
@@ -191,13 +192,13 @@ final class JsonComparison {
         return List.of(new Violation(isByCount ? ruleOfCount : "COMBINED_TYPE_SUBSCHEMAS_CHANGED", path));
     }
 
-    private static boolean isSplit(JsonNode schema, List<JsonNode> parts) {
+    private static boolean isSplit(JsonValue schema, List<JsonValue> parts) {
         return parts.size() != 1 || parts.get(0) != schema;
     }
 
-    private List<Violation> comparePlain(JsonNode reader, JsonNode writer, String path) {
-        String read = reader.path("type").asText("any");
-        String written = writer.path("type").asText("any");
+    private List<Violation> comparePlain(JsonValue reader, JsonValue writer, String path) {
+        String read = reader.path("type").textOr("any");
+        String written = writer.path("type").textOr("any");
         boolean isWider = read.equals("any") || read.equals("number") && written.equals("integer");
         if (allowsNothing(reader) || !read.equals(written) && !isWider) {
             boolean isNarrower = read.equals("integer") && written.equals("number");
@@ -212,12 +213,10 @@ final class JsonComparison {
     }
 
     /** Returns schemas that a document must all match. */
-    private List<JsonNode> conditionsOf(JsonNode schema) {
-        List<JsonNode> parts = Json.elements(schema.path("allOf"));
-        UNIONS.stream()
-                .filter(schema::has)
-                .forEach(union -> parts.add(copyOf(schema).retain(union)));
-        ObjectNode rest = copyOf(schema).remove(List.of("allOf", "anyOf", "oneOf"));
+    private List<JsonValue> conditionsOf(JsonValue schema) {
+        List<JsonValue> parts = new ArrayList<>(schema.path("allOf").elements());
+        UNIONS.stream().filter(schema::has).forEach(union -> parts.add(Json.only(schema, union::equals)));
+        JsonValue rest = Json.only(schema, keyword -> !keyword.equals("allOf") && !UNIONS.contains(keyword));
         if (!allowsAll(rest)) {
             parts.add(rest);
         }
@@ -225,23 +224,17 @@ final class JsonComparison {
     }
 
     /** Returns schemas of which a document must match one. */
-    private static List<JsonNode> alternativesOf(JsonNode schema) {
-        if (schema.path("type").isArray()) {
-            return Json.elements(schema.path("type")).stream()
+    private static List<JsonValue> alternativesOf(JsonValue schema) {
+        if (schema instanceof JsonObject object && schema.path("type").is(ARRAY)) {
+            return schema.path("type").elements().stream()
                     .distinct()
-                    .<JsonNode>map(type -> copyOf(schema).set("type", type))
+                    .<JsonValue>map(type -> object.with("type", type))
                     .toList();
         }
         return UNIONS.stream()
                 .filter(schema::has)
                 .findFirst()
-                .map(union -> Json.elements(schema.path(union)))
+                .map(union -> schema.path(union).elements())
                 .orElse(List.of(schema));
-    }
-
-    private static ObjectNode copyOf(JsonNode schema) {
-        ObjectNode copy = Json.object();
-        Json.names(schema).forEach(name -> copy.set(name, schema.path(name)));
-        return copy;
     }
 }

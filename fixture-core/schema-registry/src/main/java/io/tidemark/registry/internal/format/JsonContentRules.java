@@ -1,6 +1,9 @@
 package io.tidemark.registry.internal.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.tidemark.broker.text.JsonValue.Kind.ARRAY;
+import static io.tidemark.broker.text.JsonValue.Kind.MISSING;
+
+import io.tidemark.broker.text.JsonValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -11,15 +14,15 @@ import java.util.Set;
  */
 final class JsonContentRules {
     private final JsonComparison comparison;
-    private final JsonNode reader;
-    private final JsonNode writer;
+    private final JsonValue reader;
+    private final JsonValue writer;
     private final String path;
     private final List<Violation> found = new ArrayList<>();
 
     /** @param schema the member's own schema if it is listed, else that of the content model */
-    private record Member(JsonNode schema, boolean isListed) {}
+    private record Member(JsonValue schema, boolean isListed) {}
 
-    JsonContentRules(JsonComparison comparison, JsonNode reader, JsonNode writer, String path) {
+    JsonContentRules(JsonComparison comparison, JsonValue reader, JsonValue writer, String path) {
         this.comparison = comparison;
         this.reader = reader;
         this.writer = writer;
@@ -27,7 +30,7 @@ final class JsonContentRules {
     }
 
     List<Violation> violations() {
-        String type = writer.path("type").asText();
+        String type = writer.path("type").text();
         if (type.isEmpty() || type.equals("object")) {
             compareProperties();
             List.of("dependencies", "dependentRequired", "dependentSchemas").forEach(this::compareDependencies);
@@ -53,17 +56,17 @@ final class JsonContentRules {
                 reader.path("additionalProperties"),
                 writer.path("additionalProperties"),
                 "/additionalProperties");
-        Set<JsonNode> promised = Set.copyOf(Json.elements(writer.path("required")));
-        for (JsonNode name : reader.path("required")) {
-            JsonNode read = reader.path("properties").path(name.asText());
+        Set<JsonValue> promised = Set.copyOf(writer.path("required").elements());
+        for (JsonValue name : reader.path("required").elements()) {
+            JsonValue read = reader.path("properties").path(name.text());
             if (!promised.contains(name)
                     && !read.has("default")
                     && !comparison.target(read).has("default")) {
-                Member written = property(writer, name.asText());
+                Member written = property(writer, name.text());
                 boolean wasAllowed = written.isListed() || comparison.allowsAll(written.schema());
                 add(
                         wasAllowed ? "REQUIRED_ATTRIBUTE_ADDED" : "REQUIRED_PROPERTY_ADDED_TO_UNOPEN_CONTENT_MODEL",
-                        "/required/" + name.asText());
+                        "/required/" + name.text());
             }
         }
     }
@@ -85,7 +88,7 @@ final class JsonContentRules {
         add(kind + "_" + change + "_CONTENT_MODEL", place);
     }
 
-    private void compareModel(String kind, JsonNode read, JsonNode written, String place) {
+    private void compareModel(String kind, JsonValue read, JsonValue written, String place) {
         List<Violation> inner = comparison.compare(read, written, path + place);
         if (!inner.isEmpty() && (comparison.allowsNothing(read) || comparison.allowsAll(written))) {
             add("ADDITIONAL_" + kind + (comparison.allowsNothing(read) ? "_REMOVED" : "_NARROWED"), place);
@@ -96,26 +99,26 @@ final class JsonContentRules {
 
     private void compareDependencies(String keyword) {
         for (String name : Json.names(reader.path(keyword))) {
-            JsonNode read = reader.path(keyword).path(name);
-            JsonNode written = writer.path(keyword).path(name);
+            JsonValue read = reader.path(keyword).path(name);
+            JsonValue written = writer.path(keyword).path(name);
             String place = "/" + keyword + "/" + name;
-            if (read.getNodeType() != written.getNodeType()) {
-                add(read.isArray() ? "DEPENDENCY_ARRAY_ADDED" : "DEPENDENCY_SCHEMA_ADDED", place);
-            } else if (!read.isArray()) {
+            if (read.kind() != written.kind()) {
+                add(read.is(ARRAY) ? "DEPENDENCY_ARRAY_ADDED" : "DEPENDENCY_SCHEMA_ADDED", place);
+            } else if (!read.is(ARRAY)) {
                 addAll(comparison.compare(read, written, path + place));
-            } else if (!Set.copyOf(Json.elements(written)).containsAll(Json.elements(read))) {
-                boolean isLonger = Set.copyOf(Json.elements(read)).containsAll(Json.elements(written));
+            } else if (!Set.copyOf(written.elements()).containsAll(read.elements())) {
+                boolean isLonger = Set.copyOf(read.elements()).containsAll(written.elements());
                 add(isLonger ? "DEPENDENCY_ARRAY_EXTENDED" : "DEPENDENCY_ARRAY_CHANGED", place);
             }
         }
     }
 
-    private Member property(JsonNode schema, String name) {
+    private Member property(JsonValue schema, String name) {
         if (schema.path("properties").has(name)) {
             return new Member(schema.path("properties").path(name), true);
         }
-        JsonNode patterns = schema.path("patternProperties");
-        JsonNode model = Json.names(patterns).stream()
+        JsonValue patterns = schema.path("patternProperties");
+        JsonValue model = Json.names(patterns).stream()
                 .filter(pattern -> comparison.isFound(pattern, name))
                 .map(patterns::path)
                 .findFirst()
@@ -123,18 +126,18 @@ final class JsonContentRules {
         return new Member(model, false);
     }
 
-    private static Member item(JsonNode schema, int index) {
-        JsonNode listed = tuple(schema).path(index);
-        return listed.isMissingNode() ? new Member(otherItems(schema), false) : new Member(listed, true);
+    private static Member item(JsonValue schema, int index) {
+        JsonValue listed = tuple(schema).path(index);
+        return listed.is(MISSING) ? new Member(otherItems(schema), false) : new Member(listed, true);
     }
 
     /** Draft 2020-12 has renamed the keywords for tuples. */
-    private static JsonNode tuple(JsonNode schema) {
-        return schema.path(schema.path("items").isArray() ? "items" : "prefixItems");
+    private static JsonValue tuple(JsonValue schema) {
+        return schema.path(schema.path("items").is(ARRAY) ? "items" : "prefixItems");
     }
 
-    private static JsonNode otherItems(JsonNode schema) {
-        return schema.path(schema.path("items").isArray() ? "additionalItems" : "items");
+    private static JsonValue otherItems(JsonValue schema) {
+        return schema.path(schema.path("items").is(ARRAY) ? "additionalItems" : "items");
     }
 
     private void add(String rule, String place) {

@@ -1,6 +1,10 @@
 package io.tidemark.registry.internal.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.tidemark.broker.text.JsonValue.Kind.MISSING;
+import static io.tidemark.broker.text.JsonValue.Kind.OBJECT;
+import static io.tidemark.broker.text.JsonValue.Kind.STRING;
+
+import io.tidemark.broker.text.JsonValue;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -24,8 +28,8 @@ final class JsonNames {
 
     private final Map<String, Resource> byUri = new HashMap<>();
     private final Map<String, Resource> byUriFromRoot = new HashMap<>();
-    private final Map<String, JsonNode> allAnchors = new HashMap<>();
-    private final Map<JsonNode, Resource> aroundRefs = new IdentityHashMap<>();
+    private final Map<String, JsonValue> allAnchors = new HashMap<>();
+    private final Map<JsonValue, Resource> aroundRefs = new IdentityHashMap<>();
     private final boolean hasPlainId;
     private final boolean ignoresIdBesideRef;
     private final Resource root;
@@ -33,11 +37,11 @@ final class JsonNames {
     /** A schema with an id. Fragments and relative addresses inside it start from it. */
     final class Resource {
         private final String uri;
-        private final JsonNode schema;
+        private final JsonValue schema;
         private final @Nullable Resource parent;
-        private final Map<String, JsonNode> anchors = new HashMap<>();
+        private final Map<String, JsonValue> anchors = new HashMap<>();
 
-        private Resource(String uri, JsonNode schema, @Nullable Resource parent) {
+        private Resource(String uri, JsonValue schema, @Nullable Resource parent) {
             this.uri = uri;
             this.schema = schema;
             this.parent = parent;
@@ -56,17 +60,18 @@ final class JsonNames {
         }
 
         /** @param fragment a JSON pointer or an anchor */
-        Optional<JsonNode> at(String fragment) {
+        Optional<JsonValue> at(String fragment) {
             if (fragment.isEmpty() || fragment.startsWith("/")) {
-                return Optional.of(schema.at(URLDecoder.decode(fragment.replace("+", "%2B"), StandardCharsets.UTF_8)))
-                        .filter(found -> !found.isMissingNode());
+                return Optional.of(Json.at(
+                                schema, URLDecoder.decode(fragment.replace("+", "%2B"), StandardCharsets.UTF_8)))
+                        .filter(found -> !found.is(MISSING));
             }
             return Optional.ofNullable(anchors.getOrDefault(fragment, allAnchors.get(fragment)));
         }
     }
 
-    JsonNames(JsonNode document) {
-        String draft = document.path("$schema").asText();
+    JsonNames(JsonValue document) {
+        String draft = document.path("$schema").text();
         hasPlainId = !FROM_DRAFT_6.matcher(draft).find();
         ignoresIdBesideRef = UP_TO_DRAFT_7.matcher(draft).find();
         root = new Resource(idOf(document)[0], document, null);
@@ -86,7 +91,7 @@ final class JsonNames {
      * Returns where the {@code $ref} of a schema may start from, the standard's choice first. Many schemas give their
      * parts ids and still mean the whole document by {@code #}.
      */
-    List<Resource> basesOf(JsonNode schema) {
+    List<Resource> basesOf(JsonValue schema) {
         Resource own = aroundRefs.getOrDefault(schema, root);
         Resource outer = own.schema == schema && own.parent != null ? own.parent : own;
         return Stream.of(ignoresIdBesideRef ? outer : own, outer, root)
@@ -95,9 +100,9 @@ final class JsonNames {
     }
 
     /** Returns the address and the fragment. */
-    private String[] idOf(JsonNode schema) {
-        JsonNode id = schema.has("$id") || !hasPlainId ? schema.path("$id") : schema.path("id");
-        return split(id.isTextual() ? id.asText() : "");
+    private String[] idOf(JsonValue schema) {
+        JsonValue id = schema.has("$id") || !hasPlainId ? schema.path("$id") : schema.path("id");
+        return split(id.is(STRING) ? id.text() : "");
     }
 
     /** Returns the address and the fragment of a URI; each may be empty. */
@@ -106,17 +111,17 @@ final class JsonNames {
         return hash < 0 ? new String[] {uri, ""} : new String[] {uri.substring(0, hash), uri.substring(hash + 1)};
     }
 
-    private void index(JsonNode schema, Resource outer) {
-        if (!schema.isObject()) {
-            schema.forEach(element -> index(element, outer));
+    private void index(JsonValue schema, Resource outer) {
+        if (!schema.is(OBJECT)) {
+            schema.elements().forEach(element -> index(element, outer));
             return;
         }
         String[] id = idOf(schema);
         Resource own = id[0].isEmpty() || schema == root.schema ? outer : enter(schema, id[0], outer);
         for (String anchor : List.of(
                 id[1],
-                schema.path("$anchor").asText(),
-                schema.path("$dynamicAnchor").asText())) {
+                schema.path("$anchor").text(),
+                schema.path("$dynamicAnchor").text())) {
             own.anchors.putIfAbsent(anchor, schema);
             allAnchors.putIfAbsent(anchor, schema);
         }
@@ -125,7 +130,7 @@ final class JsonNames {
         }
         for (String keyword : Json.names(schema)) {
             if (WITH_NAMED_SCHEMAS.contains(keyword)) {
-                for (JsonNode named : schema.path(keyword)) {
+                for (JsonValue named : schema.path(keyword).elements()) {
                     index(named, own);
                 }
             } else if (!WITH_DATA.contains(keyword)) {
@@ -134,7 +139,7 @@ final class JsonNames {
         }
     }
 
-    private Resource enter(JsonNode schema, String address, Resource outer) {
+    private Resource enter(JsonValue schema, String address, Resource outer) {
         String uri = outer.resolve(address);
         if (uri.equals(outer.uri)) {
             return outer;

@@ -1,6 +1,13 @@
 package io.tidemark.registry.internal.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static io.tidemark.broker.text.JsonValue.Kind.ARRAY;
+import static io.tidemark.broker.text.JsonValue.Kind.BOOLEAN;
+import static io.tidemark.broker.text.JsonValue.Kind.MISSING;
+import static io.tidemark.broker.text.JsonValue.Kind.NUMBER;
+import static io.tidemark.broker.text.JsonValue.Kind.OBJECT;
+
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -28,7 +35,7 @@ final class JsonSchema implements ParsedSchema {
     private static final Pattern META_SCHEMA = Pattern.compile("https?://json-schema\\.org/(draft[-/].*|schema)");
     private static final int MAX_PATTERNS = 1000;
 
-    private final JsonNode root;
+    private final JsonValue root;
     private final JsonNames names;
     private final Map<String, ParsedSchema> references;
 
@@ -36,9 +43,9 @@ final class JsonSchema implements ParsedSchema {
     private final Map<String, JsonSchema> documents = new HashMap<>();
 
     /** For each subschema, the target of its {@code $ref}, or else itself. */
-    private final Map<JsonNode, JsonNode> targets = new IdentityHashMap<>();
+    private final Map<JsonValue, JsonValue> targets = new IdentityHashMap<>();
 
-    private record Subschema(JsonNode schema, JsonSchema document) {}
+    private record Subschema(JsonValue schema, JsonSchema document) {}
 
     /** @param isLimited true to refuse a schema that is beyond the limits for patterns */
     JsonSchema(String text, Map<String, ParsedSchema> references, boolean isLimited) {
@@ -61,8 +68,8 @@ final class JsonSchema implements ParsedSchema {
     }
 
     /** Checks a subschema of a document, resolves its {@code $ref}, and returns the subschemas that it leads to. */
-    private List<Subschema> visit(JsonNode schema, JsonSchema document, Set<String> patterns) {
-        require(schema.isObject() || schema.isBoolean(), schema, "an object or a boolean as a schema");
+    private List<Subschema> visit(JsonValue schema, JsonSchema document, Set<String> patterns) {
+        require(schema.is(OBJECT) || schema.is(BOOLEAN), schema, "an object or a boolean as a schema");
         if (targets.putIfAbsent(schema, schema) != null) {
             return List.of();
         }
@@ -78,47 +85,47 @@ final class JsonSchema implements ParsedSchema {
                 .toList();
     }
 
-    private static List<JsonNode> subschemas(JsonNode schema) {
-        List<JsonNode> all = new ArrayList<>(oneOrMany(schema.path("items")));
+    private static List<JsonValue> subschemas(JsonValue schema) {
+        List<JsonValue> all = new ArrayList<>(oneOrMany(schema.path("items")));
         WITH_ONE_SCHEMA.stream().filter(schema::has).map(schema::path).forEach(all::add);
-        WITH_NAMED_SCHEMAS.forEach(keyword -> schema.path(keyword).forEach(all::add));
-        WITH_LISTED_SCHEMAS.forEach(keyword -> schema.path(keyword).forEach(all::add));
-        Json.elements(schema.path("dependencies")).stream()
-                .filter(JsonNode::isObject)
+        WITH_NAMED_SCHEMAS.forEach(keyword -> schema.path(keyword).elements().forEach(all::add));
+        WITH_LISTED_SCHEMAS.forEach(keyword -> schema.path(keyword).elements().forEach(all::add));
+        schema.path("dependencies").elements().stream()
+                .filter(one -> one.is(OBJECT))
                 .forEach(all::add);
         return all;
     }
 
-    private static void checkKeywords(JsonNode schema) {
+    private static void checkKeywords(JsonValue schema) {
         oneOrMany(schema.path("type"))
-                .forEach(type -> require(TYPES.contains(type.asText()), type, "a type of " + TYPES));
+                .forEach(type -> require(TYPES.contains(type.text()), type, "a type of " + TYPES));
         for (String keyword : Json.names(schema)) {
-            JsonNode value = schema.path(keyword);
+            JsonValue value = schema.path(keyword);
             if (WITH_NAMED_SCHEMAS.contains(keyword)) {
-                require(value.isObject(), value, "an object for " + keyword);
+                require(value.is(OBJECT), value, "an object for " + keyword);
             } else if (WITH_LISTED_SCHEMAS.contains(keyword) || keyword.equals("required") || keyword.equals("enum")) {
-                require(value.isArray(), value, "an array for " + keyword);
+                require(value.is(ARRAY), value, "an array for " + keyword);
             } else if (JsonValueRules.isNumeric(keyword)) {
                 require(
-                        value.isNumber() || keyword.startsWith("exclusive") && value.isBoolean(),
+                        value.is(NUMBER) || keyword.startsWith("exclusive") && value.is(BOOLEAN),
                         value,
                         "a number for " + keyword);
             }
         }
     }
 
-    private static List<JsonNode> oneOrMany(JsonNode value) {
-        return value.isArray() || value.isMissingNode() ? Json.elements(value) : List.of(value);
+    private static List<JsonValue> oneOrMany(JsonValue value) {
+        return value.is(ARRAY) || value.is(MISSING) ? value.elements() : List.of(value);
     }
 
-    private static void require(boolean isValid, JsonNode found, String expected) {
+    private static void require(boolean isValid, JsonValue found, String expected) {
         if (!isValid) {
             throw new IllegalArgumentException("expected " + expected + ", but found [" + found + "]");
         }
     }
 
-    private Subschema targetOf(JsonNode schema) {
-        String ref = schema.path("$ref").asText();
+    private Subschema targetOf(JsonValue schema) {
+        String ref = schema.path("$ref").text();
         String[] parts = JsonNames.split(ref);
         for (JsonNames.Resource base : names.basesOf(schema)) {
             Optional<Subschema> found =
@@ -129,7 +136,7 @@ final class JsonSchema implements ParsedSchema {
         }
         if (META_SCHEMA.matcher(parts[0]).matches()) {
             // Validators have these built in. Each is compatible only with itself.
-            return new Subschema(Json.object().put("const", parts[0] + "#" + parts[1]), this);
+            return new Subschema(JsonObject.EMPTY.with("const", parts[0] + "#" + parts[1]), this);
         }
         throw new IllegalArgumentException(
                 "$ref [" + ref + "] is neither in the schema nor in its references " + references.keySet());
@@ -151,22 +158,22 @@ final class JsonSchema implements ParsedSchema {
     }
 
     /** Lets each {@code $ref} of a chain lead to its end. */
-    private void followRefs(JsonNode schema) {
-        List<JsonNode> chain = new ArrayList<>();
-        JsonNode target = schema;
+    private void followRefs(JsonValue schema) {
+        List<JsonValue> chain = new ArrayList<>();
+        JsonValue target = schema;
         while (target.has("$ref")) {
             require(chain.size() <= targets.size(), schema, "a $ref that leads to a schema and not in a circle");
             chain.add(target);
             target = targets.getOrDefault(target, target);
         }
-        for (JsonNode link : chain) {
+        for (JsonValue link : chain) {
             targets.put(link, target);
         }
     }
 
     @Override
     public String canonical() {
-        return Json.write(root);
+        return root.toString();
     }
 
     @Override
@@ -176,15 +183,13 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public String withTagsOf(ParsedSchema previous) {
-        JsonNode tagged = root.deepCopy();
-        JsonTags.copyInJsonSchema(((JsonSchema) previous).root, tagged);
-        return Json.write(tagged);
+        return JsonTags.copyInJsonSchema(((JsonSchema) previous).root, root).toString();
     }
 
     @Override
     public List<Violation> violationsReading(ParsedSchema writer) {
         JsonSchema other = (JsonSchema) writer;
-        Map<JsonNode, JsonNode> both = new IdentityHashMap<>(targets);
+        Map<JsonValue, JsonValue> both = new IdentityHashMap<>(targets);
         both.putAll(other.targets);
         return new JsonComparison(both)
                 .compare(root, other.root, "#").stream().distinct().toList();
@@ -192,10 +197,10 @@ final class JsonSchema implements ParsedSchema {
 
     @Override
     public String decode(byte[] payload) throws IOException {
-        JsonNode value = Json.parse(new String(payload, StandardCharsets.UTF_8));
-        if (value.isMissingNode()) {
+        JsonValue value = Json.parse(new String(payload, StandardCharsets.UTF_8));
+        if (value.is(MISSING)) {
             throw new IOException("no value follows the id");
         }
-        return Json.write(value);
+        return value.toString();
     }
 }

@@ -1,7 +1,9 @@
 package io.tidemark.registry.internal.format;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
+import static io.tidemark.broker.text.JsonValue.Kind.BOOLEAN;
+import static io.tidemark.broker.text.JsonValue.Kind.NUMBER;
+
+import io.tidemark.broker.text.JsonValue;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,17 +25,17 @@ final class JsonValueRules {
         return UPPER_LIMITS.contains(keyword) || LOWER_LIMITS.contains(keyword) || keyword.equals("multipleOf");
     }
 
-    static List<Violation> compare(JsonNode reader, JsonNode writer, String path) {
+    static List<Violation> compare(JsonValue reader, JsonValue writer, String path) {
         List<Violation> found = new ArrayList<>();
         for (String keyword : Json.names(reader)) {
             String change = change(keyword, reader.path(keyword), writer.path(keyword));
-            if (change != null && limits(keyword, writer.path("type").asText())) {
+            if (change != null && limits(keyword, writer.path("type").text())) {
                 String name = keyword.replaceAll("[A-Z]", "_$0").toUpperCase(Locale.ROOT);
                 found.add(new Violation(name + "_" + change, path + "/" + keyword));
             }
         }
-        Set<JsonNode> read = constants(reader);
-        Set<JsonNode> written = constants(writer);
+        Set<JsonValue> read = constants(reader);
+        Set<JsonValue> written = constants(writer);
         if (!read.isEmpty() && (written.isEmpty() || !read.containsAll(written))) {
             found.add(new Violation(
                     written.containsAll(read) ? "ENUM_ARRAY_NARROWED" : "ENUM_ARRAY_CHANGED", path + "/enum"));
@@ -54,28 +56,32 @@ final class JsonValueRules {
     }
 
     /** Returns how the reader has tightened a keyword, or null if it has not. */
-    private static @Nullable String change(String keyword, JsonNode read, JsonNode written) {
+    private static @Nullable String change(String keyword, JsonValue read, JsonValue written) {
         boolean isLimit = isNumeric(keyword) || keyword.equals("pattern") || keyword.equals("uniqueItems");
-        if (!isLimit || read.equals(written) || read.equals(BooleanNode.FALSE)) {
+        if (!isLimit || read.equals(written) || read.equals(Json.FALSE)) {
             return null;
         }
-        if (read.getNodeType() != written.getNodeType() || read.isBoolean()) {
+        if (read.kind() != written.kind() || read.is(BOOLEAN)) {
             return "ADDED";
         }
         if (keyword.equals("pattern")) {
             return "CHANGED";
         }
         if (keyword.equals("multipleOf")) {
-            if (divides(read.decimalValue(), written.decimalValue())) {
+            if (divides(decimal(read), decimal(written))) {
                 return null;
             }
-            return divides(written.decimalValue(), read.decimalValue()) ? "EXPANDED" : "CHANGED";
+            return divides(decimal(written), decimal(read)) ? "EXPANDED" : "CHANGED";
         }
-        int order = read.decimalValue().compareTo(written.decimalValue());
+        int order = decimal(read).compareTo(decimal(written));
         if (UPPER_LIMITS.contains(keyword)) {
             return order < 0 ? "DECREASED" : null;
         }
         return order > 0 ? "INCREASED" : null;
+    }
+
+    private static BigDecimal decimal(JsonValue value) {
+        return value.is(NUMBER) ? new BigDecimal(value.text()) : BigDecimal.ZERO;
     }
 
     private static boolean divides(BigDecimal divisor, BigDecimal number) {
@@ -84,7 +90,9 @@ final class JsonValueRules {
                 && number.remainder(divisor).signum() == 0;
     }
 
-    private static Set<JsonNode> constants(JsonNode schema) {
-        return schema.has("const") ? Set.of(schema.path("const")) : Set.copyOf(Json.elements(schema.path("enum")));
+    private static Set<JsonValue> constants(JsonValue schema) {
+        return schema.has("const")
+                ? Set.of(schema.path("const"))
+                : Set.copyOf(schema.path("enum").elements());
     }
 }

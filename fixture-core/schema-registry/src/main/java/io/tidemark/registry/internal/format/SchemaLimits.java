@@ -1,11 +1,13 @@
 package io.tidemark.registry.internal.format;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonToken;
+import io.tidemark.broker.text.JsonReader;
+import io.tidemark.broker.text.JsonReader.Leniency;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.registry.schema.RegistryError;
-import java.io.IOException;
+import java.text.ParseException;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 
 /**
  * The limits that keep the time and memory for one schema small. They apply to what clients send, and never to a stored
@@ -22,7 +24,7 @@ public final class SchemaLimits {
 
     static final int MAX_TOKENS = 500_000;
 
-    /** Below the limit of Jackson, whose message names no remedy. */
+    /** Below the limit of Avro's parser, whose message names no remedy. */
     static final int MAX_JSON_DEPTH = 900;
 
     static final int MAX_PROTOBUF_DEPTH = 100;
@@ -48,25 +50,29 @@ public final class SchemaLimits {
     }
 
     /**
-     * Checks JSON before a tree is built of it. Errors of syntax are left to the parser of that tree.
+     * Checks JSON before a parser without limits reads it. Errors of syntax are left to that parser.
      *
      * @param nameFields the members whose values are names
      */
     public static void requireJson(String text, Set<String> nameFields) {
-        try (JsonParser parser =
-                new JsonFactory().enable(JsonParser.Feature.ALLOW_COMMENTS).createParser(text)) {
-            int tokenCount = 0;
-            int depth = 0;
-            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
-                require(++tokenCount, MAX_TOKENS, "tokens");
-                depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-                require(depth, MAX_JSON_DEPTH, "levels of nesting");
-                if (token == JsonToken.VALUE_STRING && nameFields.contains(String.valueOf(parser.currentName()))) {
-                    require(parser.getTextLength(), MAX_NAME_CHARS, "characters in a name");
-                }
-            }
-        } catch (IOException invalid) {
-            // The parser of the tree stops at the same place.
+        AtomicInteger tokenCount = new AtomicInteger();
+        IntConsumer onToken = depth -> {
+            require(tokenCount.incrementAndGet(), MAX_TOKENS, "tokens");
+            require(depth, MAX_JSON_DEPTH, "levels of nesting");
+        };
+        try {
+            requireNames(JsonReader.read(text, Json.MAX_DEPTH, onToken, Leniency.values()), nameFields);
+        } catch (ParseException invalid) {
+            // No parser accepts more, so the next one stops at the same place.
+        }
+    }
+
+    private static void requireNames(JsonValue value, Set<String> nameFields) {
+        for (String field : nameFields) {
+            require(value.path(field).text().length(), MAX_NAME_CHARS, "characters in a name");
+        }
+        for (JsonValue element : value.elements()) {
+            requireNames(element, nameFields);
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.registry.internal.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.internal.store.Registration;
 import io.tidemark.registry.internal.store.SchemaJson;
@@ -39,7 +39,7 @@ record ApicurioApi(SchemaStore store) {
     }
 
     /** Returns the body of an error (RFC 9457). */
-    static JsonNode problem(RegistryException e) {
+    static JsonValue problem(RegistryException e) {
         String name =
                 switch (e.error()) {
                     case SUBJECT_NOT_FOUND -> "ArtifactNotFoundException";
@@ -51,12 +51,12 @@ record ApicurioApi(SchemaStore store) {
         return problem(status(e), name, e);
     }
 
-    static JsonNode problem(int status, String name, RuntimeException e) {
-        return Json.object()
-                .put("status", status)
-                .put("name", name)
-                .put("title", e.getMessage())
-                .put("detail", e.getMessage());
+    static JsonValue problem(int status, String name, RuntimeException e) {
+        return JsonObject.EMPTY
+                .with("status", status)
+                .with("name", name)
+                .with("title", e.getMessage())
+                .with("detail", e.getMessage());
     }
 
     /** Apicurio's clients do not know the status 422. */
@@ -70,7 +70,7 @@ record ApicurioApi(SchemaStore store) {
         routes.add("GET", path + content, call -> content(call, find.apply(call)));
         routes.add("GET", path + "/references", call -> find.apply(call).schema().references().stream()
                 .map(reference ->
-                        coordinates(reference.subject(), reference.version()).put("name", reference.name()))
+                        coordinates(reference.subject(), reference.version()).with("name", reference.name()))
                 .toList());
     }
 
@@ -87,37 +87,40 @@ record ApicurioApi(SchemaStore store) {
     }
 
     private Object create(RestCall call) {
-        JsonNode body = call.json();
-        String subject = subject(call.path().get(0), body.path("artifactId").asText(""));
+        JsonValue body = call.json();
+        String subject = subject(call.path().get(0), body.path("artifactId").textOr(""));
         List<SchemaVersion> versions = store.state().versions(subject, true);
-        String number = body.at("/firstVersion/version").asText("latest");
+        String number = Json.at(body, "/firstVersion/version").textOr("latest");
         if (call.parameter("ifExists").equals("CREATE_VERSION") && number.equals("latest") && !versions.isEmpty()) {
             number = String.valueOf(versions.get(versions.size() - 1).version() + 1);
         } else if (!call.parameter("ifExists").endsWith("CREATE_VERSION") && !versions.isEmpty()) {
             throw RegistryError.INCOMPATIBLE.exception(
                     "Artifact [" + subject + "] exists; add ifExists=FIND_OR_CREATE_VERSION");
         }
-        JsonNode content = body.at("/firstVersion/content");
+        JsonValue content = Json.at(body, "/firstVersion/content");
         SchemaSource schema = new SchemaSource(
-                SchemaJson.type(body.path("artifactType").asText("")),
-                content.path("content").asText(""),
-                Json.elements(content.path("references")).stream()
+                SchemaJson.type(body.path("artifactType").textOr("")),
+                content.path("content").textOr(""),
+                content.path("references").elements().stream()
                         .map(ApicurioApi::reference)
                         .toList());
-        ObjectNode created = metadata(store.register(
+        JsonObject created = metadata(store.register(
                         subject,
                         schema,
                         new Registration(call.flag("canonical"), -1, RestCall.version(number), false, null, false))
                 .version());
         return Map.of(
-                "version", created, "artifact", created.deepCopy().retain("groupId", "artifactId", "artifactType"));
+                "version",
+                created,
+                "artifact",
+                Json.only(created, List.of("groupId", "artifactId", "artifactType")::contains));
     }
 
-    private static SchemaReference reference(JsonNode json) {
+    private static SchemaReference reference(JsonValue json) {
         return new SchemaReference(
-                json.path("name").asText(),
-                subject(json.path("groupId").asText(""), json.path("artifactId").asText()),
-                RestCall.version(json.path("version").asText("latest")));
+                json.path("name").text(),
+                subject(json.path("groupId").textOr(""), json.path("artifactId").text()),
+                RestCall.version(json.path("version").textOr("latest")));
     }
 
     private Object search(RestCall call) {
@@ -125,7 +128,7 @@ record ApicurioApi(SchemaStore store) {
             throw RegistryError.UNSUPPORTED.exception(
                     "Tidemark's schema registry searches only one artifact: add the parameter [artifactId]");
         }
-        List<ObjectNode> found =
+        List<JsonObject> found =
                 store.state().versions(subject(call.parameter("groupId"), call.parameter("artifactId")), false).stream()
                         .filter(version -> hasContent(version, call))
                         .sorted(Comparator.comparingInt(SchemaVersion::globalId).reversed())
@@ -160,19 +163,19 @@ record ApicurioApi(SchemaStore store) {
         return group.isEmpty() || group.equals(DEFAULT_GROUP) ? artifact : group + ":" + artifact;
     }
 
-    private static ObjectNode coordinates(String subject, int version) {
+    private static JsonObject coordinates(String subject, int version) {
         int colon = subject.indexOf(':');
-        ObjectNode json = Json.object().put("version", String.valueOf(version));
+        JsonObject json = JsonObject.EMPTY.with("version", String.valueOf(version));
         return colon < 1
-                ? json.put("artifactId", subject)
-                : json.put("groupId", subject.substring(0, colon)).put("artifactId", subject.substring(colon + 1));
+                ? json.with("artifactId", subject)
+                : json.with("groupId", subject.substring(0, colon)).with("artifactId", subject.substring(colon + 1));
     }
 
-    private static ObjectNode metadata(SchemaVersion version) {
+    private static JsonObject metadata(SchemaVersion version) {
         return coordinates(version.subject(), version.version())
-                .put("artifactType", version.schema().type().name())
-                .put("contentId", version.id())
-                .put("globalId", version.globalId())
-                .put("state", "ENABLED");
+                .with("artifactType", version.schema().type().name())
+                .with("contentId", version.id())
+                .with("globalId", version.globalId())
+                .with("state", "ENABLED");
     }
 }

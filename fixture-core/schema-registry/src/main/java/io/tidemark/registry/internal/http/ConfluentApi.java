@@ -1,8 +1,7 @@
 package io.tidemark.registry.internal.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.registry.internal.format.Json;
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.registry.internal.store.Candidate;
 import io.tidemark.registry.internal.store.Contract;
 import io.tidemark.registry.internal.store.Registration;
@@ -56,9 +55,9 @@ record ConfluentApi(SchemaStore store) {
         routes.add(
                 "GET",
                 "/schemas/ids/*/versions",
-                call -> call.page(usesOfId(call)
-                        .map(version ->
-                                Json.object().put("subject", version.subject()).put("version", version.version()))));
+                call -> call.page(usesOfId(call).map(version -> JsonObject.EMPTY
+                        .with("subject", version.subject())
+                        .with("version", version.version()))));
         routes.add("GET", "/schemas/guids/*", call -> json(call, state -> withGuid(state, call)));
         routes.add(
                 "POST",
@@ -132,19 +131,19 @@ record ConfluentApi(SchemaStore store) {
     }
 
     private Object register(RestCall call) {
-        JsonNode body = body(call);
+        JsonValue body = body(call);
         Registration registration = new Registration(
                 call.flag("normalize"),
-                body.path("id").asInt(-1),
-                body.path("version").asInt(),
+                body.path("id").intOr(-1),
+                body.path("version").intOr(0),
                 false,
                 Contract.of(body),
-                body.path("propagateSchemaTags").asBoolean());
+                body.path("propagateSchemaTags").text().equals("true"));
         return json(call, store.register(call.subject(), SchemaJson.source(body), registration));
     }
 
     private Object lookUp(RestCall call) {
-        JsonNode body = body(call);
+        JsonValue body = body(call);
         return json(
                 call,
                 store.lookUp(
@@ -176,8 +175,8 @@ record ConfluentApi(SchemaStore store) {
 
     private Object check(RestCall call, List<SchemaVersion> versions) {
         List<String> violations = candidate(call).violations(store.state().level(call.subject()), versions);
-        ObjectNode answer = Json.object().put("is_compatible", violations.isEmpty());
-        return call.flag("verbose") ? answer.set("messages", Json.of(violations)) : answer;
+        JsonObject answer = JsonObject.EMPTY.with("is_compatible", violations.isEmpty());
+        return call.flag("verbose") ? answer.with("messages", violations) : answer;
     }
 
     private Candidate candidate(RestCall call) {
@@ -185,7 +184,7 @@ record ConfluentApi(SchemaStore store) {
     }
 
     /** Clients may send back all fields of a response. */
-    private static JsonNode body(RestCall call) {
+    private static JsonValue body(RestCall call) {
         return call.jsonWithOnly(
                 "schema",
                 "schemaType",
@@ -217,13 +216,13 @@ record ConfluentApi(SchemaStore store) {
         return withId(store.state(), call).stream().filter(version -> call.flag("deleted") || !version.isDeleted());
     }
 
-    private JsonNode json(RestCall call, Function<RegistryState, SchemaVersion> find) {
+    private JsonValue json(RestCall call, Function<RegistryState, SchemaVersion> find) {
         RegistryState state = store.state();
         return json(call, state.stored(find.apply(state)));
     }
 
-    private JsonNode json(RestCall call, StoredVersion stored) {
-        return SchemaJson.of(stored).put("schema", text(call, stored.version()));
+    private JsonValue json(RestCall call, StoredVersion stored) {
+        return SchemaJson.of(stored).with("schema", text(call, stored.version()));
     }
 
     private String text(RestCall call, SchemaVersion version) {

@@ -1,8 +1,8 @@
 package io.tidemark.registry.internal.http;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.internal.support.http.GuardedServer;
-import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.internal.store.SchemaStore;
 import io.tidemark.registry.schema.RegistryError;
 import io.tidemark.registry.schema.RegistryException;
@@ -197,9 +197,9 @@ public final class RegistryServer implements AutoCloseable {
     }
 
     private static String error(int code, RuntimeException e) {
-        return Json.object()
-                .put("error_code", code)
-                .put("message", e.getMessage())
+        return JsonObject.EMPTY
+                .with("error_code", code)
+                .with("message", e.getMessage())
                 .toString();
     }
 

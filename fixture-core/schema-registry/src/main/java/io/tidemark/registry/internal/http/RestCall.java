@@ -1,7 +1,8 @@
 package io.tidemark.registry.internal.http;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.BooleanNode;
+import static io.tidemark.broker.text.JsonValue.Kind.NULL;
+
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.internal.support.http.Parameters;
 import io.tidemark.registry.internal.format.Json;
 import io.tidemark.registry.internal.format.SchemaLimits;
@@ -110,7 +111,7 @@ record RestCall(String method, List<String> path, Map<String, List<String>> quer
                 .toList();
     }
 
-    JsonNode json() {
+    JsonValue json() {
         SchemaLimits.requireJson(body, Set.of());
         try {
             return Json.parse(body);
@@ -120,8 +121,8 @@ record RestCall(String method, List<String> path, Map<String, List<String>> quer
     }
 
     /** Returns the body, and refuses it if it sets another field than the given ones. */
-    JsonNode jsonWithOnly(String... fields) {
-        JsonNode json = json();
+    JsonValue jsonWithOnly(String... fields) {
+        JsonValue json = json();
         for (String name : Json.names(json)) {
             if (!List.of(fields).contains(name) && isSet(json.path(name))) {
                 throw RegistryError.UNSUPPORTED.exception("Tidemark's schema registry does not support the field ["
@@ -131,12 +132,12 @@ record RestCall(String method, List<String> path, Map<String, List<String>> quer
         return json;
     }
 
-    private static boolean isSet(JsonNode value) {
-        for (JsonNode element : value) {
+    private static boolean isSet(JsonValue value) {
+        for (JsonValue element : value.elements()) {
             if (isSet(element)) {
                 return true;
             }
         }
-        return value.isValueNode() && !value.isNull() && !value.equals(BooleanNode.FALSE);
+        return Json.isScalar(value) && !value.is(NULL) && !value.equals(Json.FALSE);
     }
 }

@@ -1,6 +1,6 @@
 package io.tidemark.registry.internal.http;
 
-import io.tidemark.registry.internal.format.Json;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.registry.schema.RegistryError;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,6 +48,6 @@ final class Routes {
                 .toList();
         Object answer = route.handler()
                 .apply(new RestCall(call.method(), variables, call.query(), call.body(), call.context()));
-        return answer instanceof String text ? text : Json.write(answer);
+        return answer instanceof String text ? text : JsonValue.of(answer).toString();
     }
 }

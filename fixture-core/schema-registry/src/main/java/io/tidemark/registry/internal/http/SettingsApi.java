@@ -64,7 +64,7 @@ record SettingsApi(SchemaStore store, String clusterId, boolean usesPlain409) {
 
     private static <E extends Enum<E>> E field(RestCall call, String name, E[] constants, RegistryError error) {
         return error.unlessOneOf(
-                constants, name, call.jsonWithOnly(name).path(name).asText());
+                constants, name, call.jsonWithOnly(name).path(name).text());
     }
 
     private static void requireOwn(RestCall call, boolean hasOwn, RegistryError error, String setting) {

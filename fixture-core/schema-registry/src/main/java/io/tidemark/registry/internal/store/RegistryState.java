@@ -1,6 +1,6 @@
 package io.tidemark.registry.internal.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import io.tidemark.broker.text.JsonValue;
 import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.registry.internal.format.Formats;
 import io.tidemark.registry.internal.format.Json;
@@ -59,29 +59,29 @@ public final class RegistryState {
         return next;
     }
 
-    private void replay(JsonNode key, @Nullable JsonNode value) {
-        String subject = key.path("subject").asText("");
-        switch (key.path("keytype").asText()) {
-            case "SCHEMA" -> replaySchema(subject, key.path("version").asInt(), value);
+    private void replay(JsonValue key, @Nullable JsonValue value) {
+        String subject = key.path("subject").textOr("");
+        switch (key.path("keytype").text()) {
+            case "SCHEMA" -> replaySchema(subject, key.path("version").intOr(0), value);
             case "CONFIG" ->
                 levels.compute(
                         subject,
                         (name, old) -> value == null
                                 ? null
                                 : Compatibility.valueOf(
-                                        value.path("compatibilityLevel").asText()));
+                                        value.path("compatibilityLevel").text()));
             case "MODE" ->
                 modes.compute(
                         subject,
                         (name, old) -> value == null
                                 ? null
-                                : Mode.valueOf(value.path("mode").asText()));
+                                : Mode.valueOf(value.path("mode").text()));
             case "NOOP" -> {}
             default -> throw new IllegalArgumentException("unknown keytype");
         }
     }
 
-    private void replaySchema(String subject, int number, @Nullable JsonNode value) {
+    private void replaySchema(String subject, int number, @Nullable JsonValue value) {
         SortedMap<Integer, SchemaVersion> versions = subjects.computeIfAbsent(subject, name -> new TreeMap<>());
         stored.remove(versions.remove(number));
         if (value == null) {
@@ -90,21 +90,22 @@ public final class RegistryState {
         SchemaVersion version = new SchemaVersion(
                 subject,
                 number,
-                value.path("id").asInt(),
-                value.path("globalId").asInt(),
+                value.path("id").intOr(0),
+                value.path("globalId").intOr(0),
                 schemaOf(value),
-                value.path("deleted").asBoolean());
+                value.path("deleted").text().equals("true"));
         versions.put(number, version);
-        UUID guid =
-                value.hasNonNull("guid") ? UUID.fromString(value.path("guid").asText()) : version.guid();
+        UUID guid = value.path("guid").isAbsent()
+                ? version.guid()
+                : UUID.fromString(value.path("guid").text());
         stored.put(version, new StoredVersion(version, Contract.of(value), guid));
         lastIdByContext.merge(SubjectName.of(subject).context(), version.id(), Math::max);
         lastGlobalId = Math.max(lastGlobalId, version.globalId());
     }
 
-    private static SchemaSource schemaOf(JsonNode value) {
+    private static SchemaSource schemaOf(JsonValue value) {
         SchemaSource schema = SchemaJson.source(value);
-        int format = value.path("format").asInt(1);
+        int format = value.path("format").intOr(1);
         if (format > StoreRecord.FORMAT) {
             throw new IllegalArgumentException("it has format " + format + ", which needs a later release of Tidemark");
         }

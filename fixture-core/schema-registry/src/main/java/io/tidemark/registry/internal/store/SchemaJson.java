@@ -1,8 +1,10 @@
 package io.tidemark.registry.internal.store;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.registry.internal.format.Json;
+import static io.tidemark.broker.text.JsonValue.Kind.ARRAY;
+import static io.tidemark.broker.text.JsonValue.Kind.OBJECT;
+
+import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.registry.schema.RegistryError;
 import io.tidemark.registry.schema.SchemaReference;
 import io.tidemark.registry.schema.SchemaSource;
@@ -14,34 +16,42 @@ import java.util.List;
 public final class SchemaJson {
     private SchemaJson() {}
 
-    public static ObjectNode of(StoredVersion stored) {
+    public static JsonObject of(StoredVersion stored) {
         SchemaVersion version = stored.version();
         SchemaSource schema = version.schema();
-        ObjectNode json = Json.object()
-                .put("subject", version.subject())
-                .put("version", version.version())
-                .put("id", version.id())
-                .put("guid", stored.guid().toString())
-                .put("schemaType", schema.type().name());
+        JsonObject json = JsonObject.EMPTY
+                .with("subject", version.subject())
+                .with("version", version.version())
+                .with("id", version.id())
+                .with("guid", stored.guid().toString())
+                .with("schemaType", schema.type().name());
         if (!schema.references().isEmpty()) {
-            json.set("references", Json.of(schema.references()));
+            json = json.with(
+                    "references",
+                    schema.references().stream().map(SchemaJson::of).toList());
         }
-        stored.contract().addTo(json);
-        return json.put("schema", schema.text()).put("deleted", version.isDeleted());
+        return stored.contract().addedTo(json).with("schema", schema.text()).with("deleted", version.isDeleted());
     }
 
-    public static SchemaSource source(JsonNode json) {
-        if (json.path("schema").isContainerNode()) {
+    private static JsonObject of(SchemaReference reference) {
+        return JsonObject.EMPTY
+                .with("name", reference.name())
+                .with("subject", reference.subject())
+                .with("version", reference.version());
+    }
+
+    public static SchemaSource source(JsonValue json) {
+        if (json.path("schema").is(OBJECT) || json.path("schema").is(ARRAY)) {
             throw RegistryError.INVALID_SCHEMA.exception("The field [schema] is no string; send its text as a string");
         }
-        List<SchemaReference> references = Json.elements(json.path("references")).stream()
+        List<SchemaReference> references = json.path("references").elements().stream()
                 .map(reference -> new SchemaReference(
-                        reference.path("name").asText(),
-                        reference.path("subject").asText(),
-                        reference.path("version").asInt()))
+                        reference.path("name").text(),
+                        reference.path("subject").text(),
+                        reference.path("version").intOr(0)))
                 .toList();
         return new SchemaSource(
-                type(json.path("schemaType").asText("")), json.path("schema").asText(""), references);
+                type(json.path("schemaType").textOr("")), json.path("schema").textOr(""), references);
     }
 
     /** @param name empty for Avro */

@@ -1,7 +1,6 @@
 package io.tidemark.registry.internal.store;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.tidemark.registry.internal.format.Json;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaVersion;
 import org.jspecify.annotations.Nullable;
@@ -17,23 +16,24 @@ public record StoreRecord(String key, @Nullable String value) {
     /** The format of a schema's record. Format 1 has no such field, no metadata or rules, and no escapes in Protobuf. */
     static final int FORMAT = 2;
 
-    static final StoreRecord NOOP =
-            new StoreRecord(Json.object().put("keytype", "NOOP").put("magic", 0).toString(), null);
+    static final StoreRecord NOOP = new StoreRecord(
+            JsonObject.EMPTY.with("keytype", "NOOP").with("magic", 0).toString(), null);
 
     static StoreRecord schema(StoredVersion stored, boolean isDeleted) {
         return new StoreRecord(
                 tombstone(stored.version()).key,
-                Json.write(SchemaJson.of(stored)
-                        .put("deleted", isDeleted)
-                        .put("globalId", stored.version().globalId())
-                        .put("format", FORMAT)));
+                SchemaJson.of(stored)
+                        .with("deleted", isDeleted)
+                        .with("globalId", stored.version().globalId())
+                        .with("format", FORMAT)
+                        .toString());
     }
 
     static StoreRecord tombstone(SchemaVersion version) {
         return new StoreRecord(
                 keyOf("SCHEMA", version.subject())
-                        .put("version", version.version())
-                        .put("magic", 1)
+                        .with("version", version.version())
+                        .with("magic", 1)
                         .toString(),
                 null);
     }
@@ -48,11 +48,13 @@ public record StoreRecord(String key, @Nullable String value) {
 
     private static StoreRecord setting(String type, String subject, String field, @Nullable Enum<?> value) {
         return new StoreRecord(
-                keyOf(type, subject).put("magic", 0).toString(),
-                value == null ? null : Json.object().put(field, value.name()).toString());
+                keyOf(type, subject).with("magic", 0).toString(),
+                value == null
+                        ? null
+                        : JsonObject.EMPTY.with(field, value.name()).toString());
     }
 
-    private static ObjectNode keyOf(String type, String subject) {
-        return Json.object().put("keytype", type).put("subject", subject.isEmpty() ? null : subject);
+    private static JsonObject keyOf(String type, String subject) {
+        return JsonObject.EMPTY.with("keytype", type).with("subject", subject.isEmpty() ? null : subject);
     }
 }

@@ -13,7 +13,7 @@
  * <ul>
  *   <li>{@code http} maps the REST APIs of Confluent and Apicurio to the same store, on the JDK's server.
  *   <li>{@code format} has a {@code ParsedSchema} for each format. Avro's library compares Avro. The rules for JSON
- *       Schema and Protobuf are our own, on the models of Jackson and protobuf-java, because users expect Confluent's
+ *       Schema and Protobuf are our own, on trees of JSON and the model of protobuf-java, because users expect Confluent's
  *       verdicts and its libraries are not on Maven Central. Apicurio's library for Protobuf gives another verdict for
  *       27 of 52 tested changes, and names no reasons that we could map. For JSON Schema, a validator checks our rules
  *       with sample documents; Apicurio's library for it has not been measured.
