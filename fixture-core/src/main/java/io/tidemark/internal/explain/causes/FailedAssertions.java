@@ -2,8 +2,8 @@ package io.tidemark.internal.explain.causes;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
+import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterWork;
-import io.tidemark.HabitControl;
 import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.internal.support.failures.CauseChain;
 import java.lang.ref.WeakReference;
@@ -51,7 +51,7 @@ public final class FailedAssertions {
     }
 
     private static FailedAssertions of(Cluster cluster) {
-        return HabitControl.attached(cluster, FailedAssertions.class, FailedAssertions::new);
+        return ClusterInternals.attached(cluster, FailedAssertions.class, FailedAssertions::new);
     }
 
     /** A passing test may repeat an assertion until it holds. A cluster that is slow to answer must not use up its time. */

@@ -1,7 +1,7 @@
 package io.tidemark.internal.explain.causes;
 
 import io.tidemark.Cluster;
-import io.tidemark.HabitControl;
+import io.tidemark.ClusterInternals;
 import java.util.Optional;
 
 /** The moment at which a kill test has last killed the application of a cluster. What follows from that is no mistake of it. Thread-safe. */
@@ -18,6 +18,6 @@ public final class LastKill {
     }
 
     private static LastKill of(Cluster cluster) {
-        return HabitControl.attached(cluster, LastKill.class, LastKill::new);
+        return ClusterInternals.attached(cluster, LastKill.class, LastKill::new);
     }
 }

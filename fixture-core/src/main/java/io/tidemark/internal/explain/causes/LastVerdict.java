@@ -1,7 +1,7 @@
 package io.tidemark.internal.explain.causes;
 
 import io.tidemark.Cluster;
-import io.tidemark.HabitControl;
+import io.tidemark.ClusterInternals;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +28,6 @@ public final class LastVerdict {
     }
 
     private static LastVerdict of(Cluster cluster) {
-        return HabitControl.attached(cluster, LastVerdict.class, LastVerdict::new);
+        return ClusterInternals.attached(cluster, LastVerdict.class, LastVerdict::new);
     }
 }

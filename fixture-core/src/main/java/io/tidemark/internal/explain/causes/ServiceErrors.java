@@ -1,7 +1,7 @@
 package io.tidemark.internal.explain.causes;
 
 import io.tidemark.Cluster;
-import io.tidemark.HabitControl;
+import io.tidemark.ClusterInternals;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
@@ -14,7 +14,7 @@ public final class ServiceErrors {
     public record Report(Cause.Weight weight, String text) {}
 
     public static ServiceErrors of(Cluster cluster) {
-        return HabitControl.attached(cluster, ServiceErrors.class, ServiceErrors::new);
+        return ClusterInternals.attached(cluster, ServiceErrors.class, ServiceErrors::new);
     }
 
     /** @param source is asked only after a failure, and must not wait for brokers that are down */

@@ -2,7 +2,7 @@ package io.tidemark.internal.explain.evidence;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.HabitControl;
+import io.tidemark.ClusterInternals;
 import io.tidemark.internal.explain.causes.CauseSearch;
 import io.tidemark.internal.explain.causes.CollectedEvidence;
 import io.tidemark.internal.explain.causes.CommitEvent;
@@ -83,7 +83,7 @@ public final class EvidenceCollector {
     private EvidenceCollector(Cluster cluster, Gaps gaps) {
         this.cluster = cluster;
         this.gaps = gaps;
-        this.kept = cluster.isClosed() ? HabitControl.attached(cluster, Kept.class, Kept::new).collector : null;
+        this.kept = cluster.isClosed() ? ClusterInternals.attached(cluster, Kept.class, Kept::new).collector : null;
     }
 
     /**
@@ -102,7 +102,7 @@ public final class EvidenceCollector {
         if (!cluster.isClosed()) {
             EvidenceCollector collector = new EvidenceCollector(cluster, new Gaps());
             collector.readCluster(true, WHOLE_LIFE);
-            HabitControl.attached(cluster, Kept.class, Kept::new).collector = collector;
+            ClusterInternals.attached(cluster, Kept.class, Kept::new).collector = collector;
         }
     }
 
