@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The properties of an application up to commit f6130230 that no other test sets. Add to them; never remove. */
-class ReleasedPropertiesTest {
+class ShortWaitsPropertyTest {
     private record WithShortBackOffs() implements Routes {
         @Override
         public InetSocketAddress addressOf(String name, String host, int port) {

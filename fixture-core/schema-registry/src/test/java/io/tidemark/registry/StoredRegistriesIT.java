@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The registry answers as its releases did, and reads the topics that they wrote. See the README beside the files. */
 @Timeout(120)
-class ReleasedRegistryIT {
+class StoredRegistriesIT {
     @ParameterizedTest
     @ValueSource(strings = {"f5ae3ab3", "f3a7d3ce"})
     void everyRouteAnswersAsInTheRelease(String commit) throws Exception {
@@ -37,7 +37,7 @@ class ReleasedRegistryIT {
     void storedTopicOpensWithAllItsContent(String commit, String commitOfAnswers) throws Exception {
         ClusterRecording recording = ClusterRecording.read(file("schemas-" + commit + ".zip"));
 
-        try (Cluster cluster = recording.open(recording.length(), ReleasedRegistryIT::start)) {
+        try (Cluster cluster = recording.open(recording.length(), StoredRegistriesIT::start)) {
             replay("reads-" + commitOfAnswers + ".txt", cluster);
         }
     }
@@ -82,6 +82,6 @@ class ReleasedRegistryIT {
     }
 
     private static Path file(String name) throws URISyntaxException {
-        return Path.of(ReleasedRegistryIT.class.getResource("/released/" + name).toURI());
+        return Path.of(StoredRegistriesIT.class.getResource("/released/" + name).toURI());
     }
 }

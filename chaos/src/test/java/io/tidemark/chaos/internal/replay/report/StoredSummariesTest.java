@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The {@code replay.json} that a release has written opens, and is written again with all its fields. Never change a test file. */
-class ReleasedSummaryTest {
+class StoredSummariesTest {
     @ParameterizedTest
     @ValueSource(strings = {"f6130230", "5917db27"})
     void summaryOpensWithAllItsContent(String commit) throws Exception {

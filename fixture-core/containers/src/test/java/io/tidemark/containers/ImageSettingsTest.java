@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /** The system properties for images in commit f5ae3ab3. A JVM reads them once, so the test starts one. */
-class ReleasedImageSettingsTest {
+class ImageSettingsTest {
     @Test
     void propertiesNameTheImages() throws IOException {
         Process jvm = new ProcessBuilder(

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The broker configs {@code tidemark.*} up to commit f6130230, with the ends of their ranges. Add to the list; never remove.
  * {@code ConfigEffectTest} checks that the broker reads each config that it knows.
  */
-class ReleasedConfigsTest {
+class TidemarkConfigsTest {
     @ParameterizedTest
     @CsvSource({
         "tidemark.controller.quorum.early.election.enable, false, true",

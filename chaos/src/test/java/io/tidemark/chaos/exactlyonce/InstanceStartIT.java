@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** Applications start in the test's thread, as in f5ae3ab3, and a kill ends their waits for a pool, as in fc9148a9. */
 @Timeout(120)
-class ReleasedStartIT {
+class InstanceStartIT {
     private static final ThreadLocal<String> TENANT = ThreadLocal.withInitial(() -> "none");
 
     private final Cluster cluster = Cluster.builder()
@@ -86,7 +86,7 @@ class ReleasedStartIT {
     void killInterruptsOnlyTheThreadsOfItsInstance() throws Exception {
         List<Thread> waiting = new CopyOnWriteArrayList<>();
         Runnable worker = () -> {
-            Thread thread = new Thread(ReleasedStartIT::getConnection);
+            Thread thread = new Thread(InstanceStartIT::getConnection);
             waiting.add(thread);
             thread.start();
         };

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Classes and mappers with which programs of the releases read JSON. The name of a test says which release has read them. */
 @SuppressWarnings("JavaUtilDate") // The module for java.time is not on this class path.
-class ReleasedObjectsTest {
+class MapperChoiceTest {
     public static class Ticket {
         public String orderId;
         int readCount;

@@ -1,10 +1,8 @@
-package io.tidemark.released;
+package io.tidemark;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.Cluster;
-import io.tidemark.ClusterPage;
 import io.tidemark.internal.observe.metrics.ServedMetric;
 import io.tidemark.security.Security;
 import java.io.IOException;
@@ -18,7 +16,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** The routes of the fixture's HTTP servers up to commit f6130230. Add to the lists; never remove. */
 @Timeout(120)
-class ReleasedEndpointsIT {
+class HttpEndpointsIT {
     @Test
     void metricsKeepTheirRouteAndNames() throws IOException {
         try (Cluster cluster = Cluster.builder().start()) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The options, printed lines and routes of {@code tidemark.jar} in the commits f5ae3ab3 and f6130230. Add to the lists; never remove. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class ReleasedProgramIT {
+class OptionsAndRoutesIT {
     private static final String OPTIONS = "--brokers 2 --controllers 3 --topic audit"
             + " --topic bills:3 --topic orders:2:1 --security PLAIN --user shop --user billing:word"
             + " --schema-registry 0 --page --stop-with-input";

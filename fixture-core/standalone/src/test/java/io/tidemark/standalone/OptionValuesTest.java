@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The options up to commit f6130230 that {@link ReleasedProgramIT} does not run. Add to the lists; never remove. */
-class ReleasedOptionsTest {
+/** The options up to commit f6130230 that {@link OptionsAndRoutesIT} does not run. Add to the lists; never remove. */
+class OptionValuesTest {
     @Test
     void addressesAreTaken() {
         Options options = parse("--publish localhost:9092 --publish kafka:19092 --http-host 0.0.0.0 --http-port 8080");

@@ -29,7 +29,7 @@ import org.junit.platform.testkit.engine.EngineTestKit;
  * An error that names an unusable value shows that the setting is read.
  */
 @Isolated("sets system properties")
-class ReleasedSettingsIT {
+class RunSettingsIT {
     private final Properties before = (Properties) System.getProperties().clone();
 
     @TempDir

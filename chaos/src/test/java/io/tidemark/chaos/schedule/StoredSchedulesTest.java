@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The text of a schedule keeps its meaning. Commit 2053e3af wrote the test file with {@code everyFault().toString()}. Do
  * not change either: a new version of the format gets a file and a test of its own.
  */
-class ReleasedScheduleTest {
+class StoredSchedulesTest {
     @ParameterizedTest(name = "line ending {index}")
     @ValueSource(strings = {"\n", "\r\n"})
     void textWithEveryFaultParsesToTheSameSteps(String lineEnding) throws IOException {

@@ -31,9 +31,9 @@ import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 
 /** Programs of the releases that read records as objects, in an application with several mappers. */
 @DirtiesContext
-@SpringBootTest(classes = ReleasedMappersIT.Billing.class)
+@SpringBootTest(classes = SeveralMappersIT.Billing.class)
 @KafkaCluster(brokers = 1)
-class ReleasedMappersIT {
+class SeveralMappersIT {
     record Bill(String orderId, Map<String, Object> details) {}
 
     @Configuration

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The registry reads the records that earlier commits have written to its topic. See the README beside the files. */
-class ReleasedRecordsTest extends ServedInMemory {
+class StoredRecordsTest extends ServedInMemory {
     @ParameterizedTest
     @ValueSource(strings = {"backslash", "defaults", "quote", "regex", "mixed"})
     void protobufWithoutEscapesIsRepairedAndKeepsItsIds(String subject) throws IOException {

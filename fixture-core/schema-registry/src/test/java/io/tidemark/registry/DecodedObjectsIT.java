@@ -51,7 +51,7 @@ import org.junit.jupiter.api.Test;
 
 /** Classes with which programs of the releases read Avro and Protobuf. The name of a test says which release has read them. */
 @KafkaCluster(brokers = 1, schemaRegistry = true)
-class ReleasedReadingIT {
+class DecodedObjectsIT {
     private static final long MILLIS = 1_700_000_000_123L;
     private static final Instant AT = Instant.ofEpochMilli(MILLIS);
     private static final LocalDate DAY = LocalDate.of(2026, 3, 1);

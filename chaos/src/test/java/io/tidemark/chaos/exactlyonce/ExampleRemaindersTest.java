@@ -7,7 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The inputs that the releases have made from an example, for {@code verdict()}. */
-class ReleasedExamplesTest {
+class ExampleRemaindersTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             f3a7d3ce | k        | {"eventId": "e-1", "id": ${n % 5}}        | k {"eventId": "e-126007", "id": 2}
