@@ -121,6 +121,23 @@ class ClusterResetIT {
     }
 
     @Test
+    void removesEarlierEventsFromTheTimeline() {
+        try (Cluster cluster = Cluster.builder().brokers(2).start()) {
+            cluster.broker(2).kill();
+            assertThat(cluster.timeline())
+                    .anyMatch(event -> event.kind() == TimelineEvent.Kind.FAULT
+                            && event.subject().equals("broker 2"));
+
+            cluster.reset();
+
+            assertThat(cluster.timeline())
+                    .filteredOn(event -> event.kind() == TimelineEvent.Kind.FAULT)
+                    .extracting(TimelineEvent::text)
+                    .containsExactly("reset");
+        }
+    }
+
+    @Test
     void forgetsTheTimelineAndTheIdsOfAddedNodes() {
         try (Cluster cluster = Cluster.builder().topic("orders").start()) {
             cluster.clock().advance(Duration.ofHours(1));

@@ -14,7 +14,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** The routes of the fixture's HTTP servers up to commit f6130230. Add to the lists; never remove. */
+/** The routes of the fixture's HTTP servers. */
 @Timeout(120)
 class HttpEndpointsIT {
     @Test

@@ -86,6 +86,16 @@ class OwnLayoutIT {
     }
 
     @Test
+    void threeVotersGiveThreeBrokersUnlessTheirNumberIsSet() {
+        Cluster.Builder builder = Cluster.builder()
+                .config("controller.quorum.voters", "1@a.invalid:9093,2@b.invalid:9093,3@c.invalid:9093");
+        try (Cluster cluster = builder.start()) {
+            assertThat(cluster.brokers()).hasSize(3);
+        }
+        assertThat(builder.brokers(1).spec().brokers()).isEqualTo(1);
+    }
+
+    @Test
     void aContainerWithThreeVotersGivesAClusterThatSurvivesAKill() throws Exception {
         try (Cluster cluster = Cluster.builder()
                 .config("KAFKA_PROCESS_ROLES", "broker,controller")

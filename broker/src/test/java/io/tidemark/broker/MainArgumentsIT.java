@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The class name, the arguments and the printed line of the broker's program in commit f5ae3ab3. Never remove one. */
+/** The class name, the arguments and the printed line of the broker's program. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class MainArgumentsIT {
     private final List<Process> processes = new ArrayList<>();

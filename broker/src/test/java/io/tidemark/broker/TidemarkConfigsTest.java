@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * The broker configs {@code tidemark.*} up to commit f6130230, with the ends of their ranges. Add to the list; never remove.
+ * The broker configs {@code tidemark.*}, with the ends of their ranges.
  * {@code ConfigEffectTest} checks that the broker reads each config that it knows.
  */
 class TidemarkConfigsTest {

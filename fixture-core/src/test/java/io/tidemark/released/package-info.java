@@ -1,4 +1,4 @@
-/** Tests that the endpoints of released versions still answer, and that the data which they stored still opens. */
+/** Tests that the data which releases have stored still opens. */
 @NullMarked
 package io.tidemark.released;
 

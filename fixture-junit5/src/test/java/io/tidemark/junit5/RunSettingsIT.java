@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
 /**
- * The configuration parameters and system properties {@code tidemark.*} up to commit f6130230. Add to them; never remove.
+ * The configuration parameters and system properties {@code tidemark.*}.
  * An error that names an unusable value shows that the setting is read.
  */
 @Isolated("sets system properties")

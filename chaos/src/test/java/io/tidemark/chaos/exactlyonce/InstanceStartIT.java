@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Applications start in the test's thread, as in f5ae3ab3, and a kill ends their waits for a pool, as in fc9148a9. */
+/** Applications start in the test's thread, and a kill ends their waits for a pool. */
 @Timeout(120)
 class InstanceStartIT {
     private static final ThreadLocal<String> TENANT = ThreadLocal.withInitial(() -> "none");

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests that each output is checked by its own promise, and that programs of earlier releases keep their results. */
+/** Tests that each output is checked by its own promise. */
 @Tag("slow")
 @Timeout(300)
 @Execution(ExecutionMode.CONCURRENT)

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The system properties for images in commit f5ae3ab3. A JVM reads them once, so the test starts one. */
+/** The system properties for images. A JVM reads them once, so the test starts one. */
 class ImageSettingsTest {
     @Test
     void propertiesNameTheImages() throws IOException {

@@ -49,7 +49,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Classes with which programs of the releases read Avro and Protobuf. The name of a test says which release has read them. */
+/** Tests which form of an Avro or Protobuf record each kind of class gets. */
 @KafkaCluster(brokers = 1, schemaRegistry = true)
 class DecodedObjectsIT {
     private static final long MILLIS = 1_700_000_000_123L;
@@ -296,7 +296,7 @@ class DecodedObjectsIT {
     }
 
     @Test
-    void f3a7d3ceGivesTheStoredFormOfAvroToAClassThatConvertsIt() throws Exception {
+    void givesTheStoredFormOfAvroToAClassThatConvertsIt() throws Exception {
         sendAvro();
 
         assertRead(new Alias(MILLIS), new OwnMillis(AT), new OwnElements(List.of(AT)), new OwnBytes(AMOUNT));
@@ -309,7 +309,7 @@ class DecodedObjectsIT {
     }
 
     @Test
-    void f3a7d3ceGivesTheStoredFormOfAvroToPlainTypes() throws Exception {
+    void givesTheStoredFormOfAvroToPlainTypes() throws Exception {
         sendAvro();
 
         assertThat(read(Plain.class))
@@ -325,7 +325,7 @@ class DecodedObjectsIT {
     }
 
     @Test
-    void cb962ab0GivesTheMeaningOfAvroToAClassThatNeedsIt() throws Exception {
+    void givesTheMeaningOfAvroToAClassThatNeedsIt() throws Exception {
         sendAvro();
 
         assertRead(new OwnText(AT), new Timed(new Moment(AT), Optional.of(DAY), List.of(AT)));
@@ -336,7 +336,7 @@ class DecodedObjectsIT {
     }
 
     @Test
-    void cb962ab0GivesATimeToAnAnySetterOfTimes() throws Exception {
+    void givesATimeToAnAnySetterOfTimes() throws Exception {
         sendAvro();
 
         assertThat(read(AnyInstants.class).all).containsEntry("at", AT);
@@ -344,7 +344,7 @@ class DecodedObjectsIT {
     }
 
     @Test
-    void aad5a36fGivesTheStoredFormToAnAnySetterOfNumbers() throws Exception {
+    void givesTheStoredFormToAnAnySetterOfNumbers() throws Exception {
         sendAvro();
 
         assertThat(read(AnyLongs.class).all).containsEntry("at", MILLIS);
@@ -352,7 +352,7 @@ class DecodedObjectsIT {
     }
 
     @Test
-    void f3a7d3ceLeavesOutUnsetFieldsOfProtobuf() throws Exception {
+    void leavesOutUnsetFieldsOfProtobuf() throws Exception {
         sendBill();
 
         assertRead(new Copied(null, null), new Checked(null), new OwnSeconds(AT));
@@ -360,28 +360,28 @@ class DecodedObjectsIT {
     }
 
     @Test
-    void cb962ab0FillsUnsetFieldsOfProtobuf() throws Exception {
+    void fillsUnsetFieldsOfProtobuf() throws Exception {
         sendBill();
 
         assertRead(new Defaults("", 0, null, List.of(), AT), new OwnText(AT));
     }
 
     @Test
-    void f3a7d3ceGivesTheEntriesOfAStruct() throws Exception {
+    void givesTheEntriesOfAStruct() throws Exception {
         sendStruct(Map.of("by", text("ann")));
 
         assertRead(new StoredChange(new Entries(List.of(new Entry("by")))));
     }
 
     @Test
-    void cb962ab0GivesTheContentOfAStruct() throws Exception {
+    void givesTheContentOfAStruct() throws Exception {
         sendStruct(Map.of("by", text("ann")));
 
         assertRead(new TypedChange(new By("ann")), new Change(Map.of("by", "ann")));
     }
 
     @Test
-    void bothReadAMessageOfManyLevels() throws Exception {
+    void readsAMessageOfManyLevels() throws Exception {
         // Each level has a default value, and so two forms.
         BytesValue message = BytesValue.getDefaultInstance();
         for (int level = 0; level < 60; level++) {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The options up to commit f6130230 that {@link OptionsAndRoutesIT} does not run. Add to the lists; never remove. */
+/** The options that {@link OptionsAndRoutesIT} does not run. */
 class OptionValuesTest {
     @Test
     void addressesAreTaken() {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The options, printed lines and routes of {@code tidemark.jar} in the commits f5ae3ab3 and f6130230. Add to the lists; never remove. */
+/** The options, printed lines and routes of {@code tidemark.jar}. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class OptionsAndRoutesIT {
     private static final String OPTIONS = "--brokers 2 --controllers 3 --topic audit"
@@ -59,7 +59,7 @@ class OptionsAndRoutesIT {
             GET /heal 405 /error=".+"
             """;
 
-    /** The routes that f6130230 has added, after a commit of the client {@code shop} for the group {@code billing}. */
+    /** The routes that have an answer after a commit of the client {@code shop} for the group {@code billing}. */
     private static final String ROUTES_OF_CLIENTS = """
             GET /groups 200 /0="billing"
             GET /groups/billing 200 /id="billing" /state="Empty" /members=.. /committed/audit-0=0 /lag/audit-0=0

@@ -29,7 +29,7 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
 import org.springframework.test.context.bean.override.mockito.MockitoSpyBean;
 
-/** Programs of the releases that read records as objects, in an application with several mappers. */
+/** Tests that records are read as objects in an application with several mappers. */
 @DirtiesContext
 @SpringBootTest(classes = SeveralMappersIT.Billing.class)
 @KafkaCluster(brokers = 1)
@@ -83,7 +83,7 @@ class SeveralMappersIT {
     TopicHandle bills;
 
     @Test
-    void f3a7d3ceCallsNoSpyAndCreatesNoBean(Producer<String, String> producer) throws Exception {
+    void callsNoSpyAndCreatesNoBean(Producer<String, String> producer) throws Exception {
         producer.send(new ProducerRecord<>(bills.name(), "{\"orderId\":\"a\"}")).get();
         clearInvocations(kebab, mocked, producers);
 
@@ -94,7 +94,7 @@ class SeveralMappersIT {
     }
 
     @Test
-    void f3a7d3ceDoesNotReadWithTheMapperForTheWeb(Producer<String, String> producer) throws Exception {
+    void doesNotReadWithTheMapperForTheWeb(Producer<String, String> producer) throws Exception {
         Bill sent = new Bill("a", Map.of("rate", 0.19, "count", 3));
         producer.send(new ProducerRecord<>(bills.name(), new ObjectMapper().writeValueAsString(sent)))
                 .get();
@@ -104,7 +104,7 @@ class SeveralMappersIT {
     }
 
     @Test
-    void cb962ab0ReadsWithTheMapperOfASpy(Producer<String, String> producer) throws Exception {
+    void readsWithTheMapperOfASpy(Producer<String, String> producer) throws Exception {
         producer.send(new ProducerRecord<>(bills.name(), "k", "{\"order-id\":\"bean\"}"));
         producer.send(new ProducerRecord<>(bills.name(), "k", "{\"order_id\":\"serializer\"}"))
                 .get();

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** Tests in virtual time how long a repeated test waits for its application. Released tests depend on these times. */
+/** Tests in virtual time how long a repeated test waits for its application. */
 class RepeatedTestWaitTest {
     private static final long NEVER = Long.MAX_VALUE;
     private static final long PATIENCE_MS = 120_000;

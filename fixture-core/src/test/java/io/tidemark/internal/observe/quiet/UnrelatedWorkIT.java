@@ -65,7 +65,7 @@ class UnrelatedWorkIT {
         }
     }
 
-    /** A released program has two inputs, and names only one. */
+    /** The application has two inputs, and names only one. */
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void resultOfAnotherInputIsAwaited(boolean isOfEarlierTest) throws Exception {

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Classes and mappers with which programs of the releases read JSON. The name of a test says which release has read them. */
+/** Tests which mapper reads JSON into a class, and what it may leave out. */
 @SuppressWarnings("JavaUtilDate") // The module for java.time is not on this class path.
 class MapperChoiceTest {
     public static class Ticket {
@@ -158,20 +158,20 @@ class MapperChoiceTest {
     }
 
     @Test
-    void f3a7d3ceCallsNoGetter() throws Exception {
+    void callsNoGetter() throws Exception {
         assertThat(read(Ticket.class, "{'orderId':'a'}", snake()).readCount).isZero();
         assertThat(read(Unreadable.class, "{'orderId':'a'}", snake(), trimming()))
                 .hasToString("Unreadable[orderId=a]");
     }
 
     @Test
-    void f3a7d3ceIgnoresUnknownFieldsInsideADeserializer() throws Exception {
+    void ignoresUnknownFieldsInsideADeserializer() throws Exception {
         assertThat(read(Customer.class, "{'name':{'firstName':'a','last':'b'}}", snake()))
                 .isEqualTo(new Customer(new Name("a")));
     }
 
     @Test
-    void f3a7d3ceIsNotChangedByAMapperThatHasNotWrittenTheJson() throws Exception {
+    void isNotChangedByAMapperThatHasNotWrittenTheJson() throws Exception {
         for (ObjectMapper other : List.of(
                 new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS),
                 new ObjectMapper().enable(DeserializationFeature.USE_BIG_INTEGER_FOR_INTS),
@@ -186,7 +186,7 @@ class MapperChoiceTest {
     }
 
     @Test
-    void bothRefuseAValueThatALenientMapperWouldDrop() {
+    void refusesAValueThatALenientMapperWouldDrop() {
         ObjectMapper lenient = new ObjectMapper().enable(DeserializationFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL);
 
         assertThatThrownBy(() -> new ObjectReading(Payment.class, List.of(lenient)).read("{\"state\":\"LOST\"}"))
@@ -220,7 +220,7 @@ class MapperChoiceTest {
 
     @ParameterizedTest
     @MethodSource("written")
-    void cb962ab0ReadsWithTheMapperThatHasWrittenTheJson(Object sent, ObjectMapper writer) throws Exception {
+    void readsWithTheMapperThatHasWrittenTheJson(Object sent, ObjectMapper writer) throws Exception {
         assertThat((Object) read(sent.getClass(), writer.writeValueAsString(sent), writer, new ObjectMapper()))
                 .usingRecursiveComparison()
                 .ignoringFields("ticket.readCount")

@@ -9,7 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The properties of an application up to commit f6130230 that no other test sets. Add to them; never remove. */
+/** Tests the property with which an application keeps its own waits. */
 class ShortWaitsPropertyTest {
     private record WithShortBackOffs() implements Routes {
         @Override
