@@ -13,6 +13,7 @@ import io.tidemark.internal.observe.recording.RecordedInstant;
 import io.tidemark.internal.observe.recording.RecordingFile;
 import io.tidemark.internal.observe.recording.RecordingFile.Header;
 import io.tidemark.internal.observe.recording.RecordingWriter;
+import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.FixtureDefaults;
 import io.tidemark.state.TimelineEvent;
 import java.io.IOException;
@@ -187,7 +188,7 @@ public final class ClusterRecording {
             return start.apply(builder);
         } catch (ClusterException e) {
             // A remote store may have refused to start without its secret.
-            throw lackOfNodes(builder.spec().config())
+            throw lackOfNodes(ClusterSpec.of(builder).config())
                     .map(lack -> new ClusterException(e.getMessage() + "\nThe opened cluster " + lack, e))
                     .orElse(e);
         }

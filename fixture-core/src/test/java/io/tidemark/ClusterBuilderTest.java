@@ -28,15 +28,16 @@ class ClusterBuilderTest {
     void refusesMoreControllersOnBrokersThanThereAreBrokers() {
         assertThatIllegalArgumentException()
                 .isThrownBy(
-                        () -> builder.brokers(2).controllers(3).combined(true).spec())
+                        () -> ClusterSpec.of(builder.brokers(2).controllers(3).combined(true)))
                 .withMessage("A combined cluster cannot have [3] controllers on [2] brokers: ask for more brokers, or"
                         + " leave combined() out");
     }
 
     @Test
     void controllersAreNodesOfTheirOwnOrTheFirstBrokers() {
-        assertThat(builder.brokers(4).controllers(3).spec().controllerIds()).containsExactly(1001, 1002, 1003);
-        assertThat(builder.combined(true).spec().controllerIds()).containsExactly(1, 2, 3);
+        assertThat(ClusterSpec.of(builder.brokers(4).controllers(3)).controllerIds())
+                .containsExactly(1001, 1002, 1003);
+        assertThat(ClusterSpec.of(builder.combined(true)).controllerIds()).containsExactly(1, 2, 3);
     }
 
     @Test
@@ -65,9 +66,8 @@ class ClusterBuilderTest {
 
     @Test
     void featuresGoBeforeThoseOfTheConfig() {
-        assertThat(builder.config("cluster.features", "group.version=0,transaction.version=2")
-                        .feature("transaction.version", 1)
-                        .spec()
+        assertThat(ClusterSpec.of(builder.config("cluster.features", "group.version=0,transaction.version=2")
+                                .feature("transaction.version", 1))
                         .config())
                 .containsEntry("cluster.features", "group.version=0,transaction.version=1");
         assertThatIllegalArgumentException()
@@ -163,14 +163,13 @@ class ClusterBuilderTest {
 
     @Test
     void aConfigGoesBeforeTheFixturesDefault() {
-        ClusterSpec spec =
-                builder.config("group.initial.rebalance.delay.ms", "3000").spec();
+        ClusterSpec spec = ClusterSpec.of(builder.config("group.initial.rebalance.delay.ms", "3000"));
 
         assertThat(spec.config()).containsEntry("group.initial.rebalance.delay.ms", "3000");
     }
 
     @Test
     void aSeedIsKept() {
-        assertThat(builder.seed(42).spec().seed()).isEqualTo(42);
+        assertThat(ClusterSpec.of(builder.seed(42)).seed()).isEqualTo(42);
     }
 }

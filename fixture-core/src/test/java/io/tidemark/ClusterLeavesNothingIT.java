@@ -132,7 +132,7 @@ class ClusterLeavesNothingIT {
 
         assertThatExceptionOfType(ClusterException.class)
                 .isThrownBy(() -> Cluster.start(
-                        Cluster.builder().brokers(3).directory(parent).spec(), new LastNodeFails()))
+                        ClusterSpec.of(Cluster.builder().brokers(3).directory(parent)), new LastNodeFails()))
                 .withMessage("Could not start controller 1001: as the test wants it");
 
         assertNothingIsLeft(before);

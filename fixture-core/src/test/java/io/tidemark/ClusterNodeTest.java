@@ -22,7 +22,7 @@ class ClusterNodeTest {
 
     @BeforeEach
     void start(@TempDir Path parent) {
-        cluster = Cluster.start(Cluster.builder().brokers(3).directory(parent).spec(), backend);
+        cluster = Cluster.start(ClusterSpec.of(Cluster.builder().brokers(3).directory(parent)), backend);
         backend.calls.clear();
     }
 
@@ -167,7 +167,7 @@ class ClusterNodeTest {
     @Test
     void aBrokerThatIsCutOffFromTheControllersIsNotAskedToFindThem(@TempDir Path another) {
         Cluster ofThree = Cluster.start(
-                Cluster.builder().brokers(3).controllers(3).directory(another).spec(), backend);
+                ClusterSpec.of(Cluster.builder().brokers(3).controllers(3).directory(another)), backend);
         ofThree.links().cutOneWay(List.of(1001, 1002, 1003), List.of(1));
         ofThree.links().cutOneWay(List.of(2), List.of(1003));
         backend.calls.clear();

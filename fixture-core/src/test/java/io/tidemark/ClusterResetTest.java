@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.settings.ClusterSpec;
 import io.tidemark.state.NodeState;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,11 +42,8 @@ class ClusterResetTest {
 
     private Cluster start(Duration timeout) {
         Cluster started = Cluster.start(
-                Cluster.builder()
-                        .brokers(3)
-                        .startTimeout(timeout)
-                        .directory(parent)
-                        .spec(),
+                ClusterSpec.of(
+                        Cluster.builder().brokers(3).startTimeout(timeout).directory(parent)),
                 backend);
         backend.calls.clear();
         return started;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.tidemark.errors.ClusterException;
+import io.tidemark.settings.ClusterSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -130,6 +131,6 @@ class ClusterStartTest {
     }
 
     private Cluster start(Cluster.Builder builder) {
-        return Cluster.start(builder.directory(parent).spec(), backend);
+        return Cluster.start(ClusterSpec.of(builder.directory(parent)), backend);
     }
 }

@@ -8,6 +8,7 @@ import io.tidemark.broker.network.BusyPorts;
 import io.tidemark.broker.network.PortReservation;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.content.layout.EngineBridge;
+import io.tidemark.settings.ClusterSpec;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -92,7 +93,7 @@ class OwnLayoutIT {
         try (Cluster cluster = builder.start()) {
             assertThat(cluster.brokers()).hasSize(3);
         }
-        assertThat(builder.brokers(1).spec().brokers()).isEqualTo(1);
+        assertThat(ClusterSpec.of(builder.brokers(1)).brokers()).isEqualTo(1);
     }
 
     @Test

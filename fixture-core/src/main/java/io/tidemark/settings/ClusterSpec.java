@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The validated settings of a cluster to start.
  *
  * <pre>{@code
- * ClusterSpec spec = Cluster.builder().brokers(3).spec();
+ * ClusterSpec spec = ClusterSpec.of(Cluster.builder().brokers(3));
  * }</pre>
  *
  * @param brokers the number of brokers; their ids start at 1, or at the config {@code node.id}
@@ -92,6 +92,15 @@ public record ClusterSpec(
                         "Topic [" + topic.name() + "] is declared twice: drop one, or give it another name");
             }
         }
+    }
+
+    /**
+     * Checks the settings of a builder, and completes them with the defaults.
+     *
+     * @throws IllegalArgumentException if they are invalid or contradict each other
+     */
+    public static ClusterSpec of(ClusterSettings<?> settings) {
+        return settings.spec();
     }
 
     /** Returns true if the nodes check the rights of clients. */

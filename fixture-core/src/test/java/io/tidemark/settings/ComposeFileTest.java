@@ -117,9 +117,8 @@ class ComposeFileTest {
 
     @Test
     void createsTheTopicsOfTheImageUnlessTheTestDeclaresThem() throws IOException {
-        assertThat(with("KAFKA_CREATE_TOPICS: \"orders:3:1, bills:2:1:compact\"")
-                        .topic("orders")
-                        .spec()
+        assertThat(ClusterSpec.of(with("KAFKA_CREATE_TOPICS: \"orders:3:1, bills:2:1:compact\"")
+                                .topic("orders"))
                         .topics())
                 .map(topic -> topic.name() + " " + topic.partitions() + " " + topic.config())
                 .containsExactly("orders 1 {}", "bills 2 {cleanup.policy=compact}");
@@ -136,7 +135,7 @@ class ComposeFileTest {
             - KAFKA_LISTENERS=SSL://:1              | keys are files of the container
             """)
     void saysWhatItCannotRead(String lines, String message) {
-        assertThatThrownBy(() -> with(lines).spec())
+        assertThatThrownBy(() -> ClusterSpec.of(with(lines)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(message);
     }
@@ -144,10 +143,8 @@ class ComposeFileTest {
     @Test
     void onlyAFileOfPlainPropertiesMayBeInLatin1() throws IOException {
         Path file = folder.resolve("kafka.env");
-        Supplier<ClusterSpec> read = () -> Cluster.builder()
-                .backend(BackendType.IN_JVM)
-                .config("tidemark.config.file", file.toString())
-                .spec();
+        Supplier<ClusterSpec> read = () -> ClusterSpec.of(
+                Cluster.builder().backend(BackendType.IN_JVM).config("tidemark.config.file", file.toString()));
 
         Files.writeString(file, "broker.rack=Zürich", StandardCharsets.ISO_8859_1);
         assertThat(read.get().config()).containsEntry("broker.rack", "Zürich");
@@ -157,11 +154,12 @@ class ComposeFileTest {
     }
 
     private Map<String, DeclaredListener> listenersOf(String lines) throws IOException {
-        return DeclaredLayout.of(with(lines).spec().config(), 1, "PLAINTEXT").listeners();
+        return DeclaredLayout.of(ClusterSpec.of(with(lines)).config(), 1, "PLAINTEXT")
+                .listeners();
     }
 
     private static NodeCounts nodesOf(Cluster.Builder builder) {
-        ClusterSpec spec = builder.spec();
+        ClusterSpec spec = ClusterSpec.of(builder);
         return new NodeCounts(spec.brokers(), spec.controllers(), spec.combined());
     }
 

@@ -18,10 +18,8 @@ class DeparturesTest {
 
     @Test
     void offLeavesOnlyTheDefaultsThatAClusterNeeds() {
-        Map<String, String> config = Cluster.builder()
-                .config(SETTING, " Off")
-                .config("broker.session.timeout.ms", "5000")
-                .spec()
+        Map<String, String> config = ClusterSpec.of(
+                        Cluster.builder().config(SETTING, " Off").config("broker.session.timeout.ms", "5000"))
                 .config();
 
         assertThat(config)
@@ -43,8 +41,9 @@ class DeparturesTest {
     void theSystemPropertyAppliesUnlessAClusterHasTheSetting() {
         System.setProperty(SETTING, "off");
         try {
-            assertThat(Cluster.builder().spec().config()).doesNotContainKey("group.initial.rebalance.delay.ms");
-            assertThat(Cluster.builder().config(SETTING, "on").spec().config())
+            assertThat(ClusterSpec.of(Cluster.builder()).config())
+                    .doesNotContainKey("group.initial.rebalance.delay.ms");
+            assertThat(ClusterSpec.of(Cluster.builder().config(SETTING, "on")).config())
                     .containsEntry("group.initial.rebalance.delay.ms", "0");
         } finally {
             System.clearProperty(SETTING);
@@ -62,7 +61,8 @@ class DeparturesTest {
         String page = Files.readString(Path.of("..", "samples", "docs", "departures.md"));
 
         assertThat(Stream.of("on", "off")
-                        .flatMap(value -> Cluster.builder().config(SETTING, value).spec().config().keySet().stream())
+                        .flatMap(value ->
+                                ClusterSpec.of(Cluster.builder().config(SETTING, value)).config().keySet().stream())
                         .filter(name -> name.startsWith("tidemark.")))
                 .isNotEmpty()
                 .allMatch(page::contains);

@@ -41,7 +41,7 @@ final class SharedClusters implements AutoCloseable {
             cluster = takeIdle(key);
         }
         Cluster leased = cluster == null ? builder.start() : cluster;
-        return new Lease(leased, isReusable(builder.spec(), leased) ? () -> giveBack(key, leased) : leased);
+        return new Lease(leased, isReusable(ClusterSpec.of(builder), leased) ? () -> giveBack(key, leased) : leased);
     }
 
     /** Any later test may need a fixed port. A reset cannot remove delegation tokens, which only their owners may expire. */

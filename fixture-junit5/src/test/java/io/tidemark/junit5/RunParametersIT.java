@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.Cluster;
+import io.tidemark.settings.ClusterSpec;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -51,7 +52,8 @@ class RunParametersIT {
     }
 
     private static void print(String when) {
-        System.out.println(when + ": " + Cluster.builder().spec().config().get("tidemark.crash.notice.enable"));
+        System.out.println(
+                when + ": " + ClusterSpec.of(Cluster.builder()).config().get("tidemark.crash.notice.enable"));
     }
 
     static final class Runs {

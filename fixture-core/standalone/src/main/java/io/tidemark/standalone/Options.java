@@ -9,6 +9,7 @@ import io.tidemark.internal.content.layout.DeclaredLayout;
 import io.tidemark.registry.RegistrySpec;
 import io.tidemark.registry.SchemaRegistry;
 import io.tidemark.security.Security;
+import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.Habit;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -164,7 +165,7 @@ record Options(
                 "PUBLISHED" + (published.size() + 1),
                 first.host(),
                 first.port(),
-                DeclaredLayout.firstBrokerId(cluster.spec().config(), 1));
+                DeclaredLayout.firstBrokerId(ClusterSpec.of(cluster).config(), 1));
         published.add(address);
         cluster.advertisedListener(address.listener(), (brokerId, own) -> address.of(brokerId));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.settings.ClusterSpec;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -44,9 +45,8 @@ class OptionValuesTest {
 
     @Test
     void configsAreTaken() {
-        assertThat(parse("--config num.partitions=4 --config log.retention.ms=5")
-                        .cluster()
-                        .spec()
+        assertThat(ClusterSpec.of(parse("--config num.partitions=4 --config log.retention.ms=5")
+                                .cluster())
                         .config())
                 .containsEntry("num.partitions", "4")
                 .containsEntry("log.retention.ms", "5");
@@ -56,8 +56,8 @@ class OptionValuesTest {
     void valueMayFollowAnEqualsSign() {
         assertThat(parse("--http-port=8080 --config=num.partitions=4"))
                 .satisfies(options -> assertThat(options.httpPort()).isEqualTo(8080))
-                .satisfies(
-                        options -> assertThat(options.cluster().spec().config()).containsEntry("num.partitions", "4"));
+                .satisfies(options ->
+                        assertThat(ClusterSpec.of(options.cluster()).config()).containsEntry("num.partitions", "4"));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.tidemark.conformance.cluster;
 import io.tidemark.Cluster;
 import io.tidemark.broker.BrokerConfig;
 import io.tidemark.broker.config.TieringConfigs;
+import io.tidemark.settings.ClusterSpec;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -24,9 +25,9 @@ final class NodeSettings {
         if (Boolean.parseBoolean(ofCase.get(TieringConfigs.ENABLE))) {
             fixture.config(TieringConfigs.ENABLE, "true");
         }
-        Map<String, String> settings = new TreeMap<>(fixture.spec().config());
+        Map<String, String> settings = new TreeMap<>(ClusterSpec.of(fixture).config());
         Map<String, String> withoutDepartures =
-                fixture.config("tidemark.departures", "off").spec().config();
+                ClusterSpec.of(fixture.config("tidemark.departures", "off")).config();
         for (String name : defaultsOff) {
             String[] assignment = name.split("=", 2);
             if (assignment.length == 2) {
