@@ -105,7 +105,7 @@ final class ApiComparison {
     private static boolean isNamedIn(String steps, String type, String description) {
         String simpleName = type.substring(type.lastIndexOf('.') + 1).replace('$', '.');
         String member = description.replaceFirst("^the result of ", "").split("[(:]")[0];
-        String named = member.equals(type) || description.endsWith(OTHER_COMPONENTS)
+        String named = type.endsWith("." + member) || description.endsWith(OTHER_COMPONENTS)
                 ? "new " + simpleName
                 : simpleName + "." + member;
         return steps.contains("`" + simpleName + "` is removed")
