@@ -205,11 +205,7 @@ public final class JsonValuesAssert {
     }
 
     private List<JsonValue> atLeastOne(@Nullable String @Nullable ... json) {
-        topic.onUse.run();
-        if (json != null && json.length == 0) {
-            throw new IllegalArgumentException(
-                    "No JSON is given, so the assertion could not fail; pass at least one value");
-        }
+        topic.requireAny(json, "JSON");
         return parsed(json);
     }
 

@@ -77,6 +77,7 @@ public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaS
      * Verifies that files with these names exist, for example {@code 00000000000000000000.log}. There may be others.
      */
     public SegmentsAssert hasFiles(String... names) {
+        requireAny(names, "name");
         return check(new Expectation<>("files", "with " + List.of(names), seen -> {
             List<String> there = seen.all().stream()
                     .flatMap(segment -> segment.files().keySet().stream())

@@ -193,4 +193,13 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
             throw refusal;
         }
     }
+
+    /** Refuses an assertion without the values that it would look for. Java passes a single null as the array itself. */
+    final void requireAny(@Nullable String @Nullable [] values, String what) {
+        if (values != null && values.length == 0) {
+            onUse.run();
+            throw new IllegalArgumentException(
+                    "No " + what + " is given, so the assertion could not fail; pass at least one");
+        }
+    }
 }

@@ -32,6 +32,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.Headers;
 import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -123,6 +124,19 @@ class TypedRecordsIT {
                 .containsExactlyInAnyOrder("null", null, "1");
         assertThatThrownBy(() -> assertThat(topic).doesNotContainValues(none))
                 .hasMessageContaining("with [<tombstone>]");
+    }
+
+    @Test
+    void aSearchForNoValueIsRefused() {
+        List<ThrowingCallable> searches = List.of(
+                () -> assertThat(topic).eventually().containsValues(),
+                () -> assertThat(topic).doesNotContainValues(),
+                () -> assertThat(topic.cluster().partition(topic.name(), 0).segments(1))
+                        .hasFiles());
+
+        assertThat(searches).allSatisfy(search -> assertThatThrownBy(search)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("could not fail"));
     }
 
     @Test
