@@ -11,6 +11,7 @@ import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.internal.support.failures.Mistake;
 import io.tidemark.internal.support.waiting.Uninterrupted;
 import io.tidemark.requests.DeclaredObserver;
+import io.tidemark.requests.ReplicationRule;
 import io.tidemark.requests.RequestRule;
 import io.tidemark.security.Security;
 import io.tidemark.settings.ClusterSettings;
@@ -312,7 +313,9 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      */
     public RequestRule requests() {
         RequestRule all = ruleFor(TestMistakes.of(this)::reporter).whenDeclared(FaultTargets.of(this)::onDeclared);
-        return DeclaredObserver.passEach(all, TestObservers.of(this)::onDeclared);
+        Runnable onEnd = TestMistakes.of(this)
+                .expectFinalCall("a fault, such as loseAnswer() or stall()", RequestRule.class, ReplicationRule.class);
+        return DeclaredObserver.passEach(all, TestObservers.of(this)::onDeclared, onEnd);
     }
 
     RequestRule ruleFor(Supplier<Consumer<Mistake>> reporters) {
@@ -328,7 +331,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * }</pre>
      */
     public ClusterAccess access() {
-        return new ClusterAccess(running.aclChanges(), new SecurityChange.Recorder(faultLog()));
+        return new ClusterAccess(running.aclChanges(), new SecurityChange.Recorder(faultLog()), TestMistakes.of(this));
     }
 
     /**

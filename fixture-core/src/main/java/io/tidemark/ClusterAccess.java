@@ -27,15 +27,17 @@ import java.util.function.Consumer;
 public final class ClusterAccess {
     private final AclChanges changes;
     private final SecurityChange.Recorder recorder;
+    private final TestMistakes mistakes;
 
-    ClusterAccess(AclChanges changes, SecurityChange.Recorder recorder) {
+    ClusterAccess(AclChanges changes, SecurityChange.Recorder recorder, TestMistakes mistakes) {
+        this.mistakes = mistakes;
         this.changes = changes;
         this.recorder = recorder;
     }
 
     /** Returns the same rights, and passes each change that is made through the returned object to a listener. */
     public ClusterAccess whenChanged(Consumer<SecurityChange> listener) {
-        return new ClusterAccess(changes, recorder.and(listener));
+        return new ClusterAccess(changes, recorder.and(listener), mistakes);
     }
 
     /**
@@ -44,12 +46,12 @@ public final class ClusterAccess {
      * @param user the name of the user, or {@code *} for all users
      */
     public Rule allow(String user, AclOperation... operations) {
-        return new Rule(Permission.ALLOW, user, this::create, operations);
+        return rule(Permission.ALLOW, user, this::create, operations);
     }
 
     /** Begins to deny a user some operations, even if another ACL allows them. The next call names the resource. */
     public Rule deny(String user, AclOperation... operations) {
-        return new Rule(Permission.DENY, user, this::create, operations);
+        return rule(Permission.DENY, user, this::create, operations);
     }
 
     /**
@@ -61,7 +63,7 @@ public final class ClusterAccess {
      * }</pre>
      */
     public Rule revoke(String user, AclOperation... operations) {
-        return new Rule(Permission.ALLOW, user, this::delete, operations);
+        return rule(Permission.ALLOW, user, this::delete, operations);
     }
 
     /** Deletes all ACLs of a user, both those that allow and those that deny. */
@@ -75,6 +77,11 @@ public final class ClusterAccess {
     /** Deletes all ACLs. */
     public void revokeAll() {
         onDeleted("*", Uninterrupted.get(() -> changes.delete(acl -> true)));
+    }
+
+    private Rule rule(Permission permission, String user, Consumer<AclSpec> change, AclOperation... operations) {
+        Runnable onEnd = mistakes.expectFinalCall("a resource, such as onTopic(name)", Rule.class);
+        return new Rule(permission, user, change, onEnd, operations);
     }
 
     private void create(AclSpec spec) {
@@ -112,12 +119,19 @@ public final class ClusterAccess {
         private final Permission permission;
         private final String user;
         private final Consumer<AclSpec> change;
+        private final Runnable onEnd;
         private final List<AclOperation> operations;
 
-        private Rule(Permission permission, String user, Consumer<AclSpec> change, AclOperation... operations) {
+        private Rule(
+                Permission permission,
+                String user,
+                Consumer<AclSpec> change,
+                Runnable onEnd,
+                AclOperation... operations) {
             this.permission = permission;
             this.user = user;
             this.change = change;
+            this.onEnd = onEnd;
             this.operations = List.of(operations);
         }
 
@@ -143,6 +157,7 @@ public final class ClusterAccess {
         }
 
         private void change(ResourceType type, String name) {
+            onEnd.run();
             change.accept(new AclSpec(user, permission, operations, type, name));
         }
     }

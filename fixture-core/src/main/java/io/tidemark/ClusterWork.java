@@ -44,7 +44,7 @@ public final class ClusterWork {
 
     public static LocalClients localClients(Cluster cluster) {
         // Each injected client comes here, and a lambda is slow on first use in a cold JVM.
-        LocalClients first = new LocalClients();
+        LocalClients first = new LocalClients(TestMistakes.of(cluster));
         return (LocalClients)
                 Objects.requireNonNullElse(cluster.attachments.putIfAbsent(LocalClients.class, first), first);
     }

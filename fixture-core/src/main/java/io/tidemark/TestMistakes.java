@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 @ApiStatus.Internal
 @org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
-public final class TestMistakes {
+public final class TestMistakes implements Supplier<Consumer<Mistake>> {
     private final Cluster cluster;
     private final Set<Suspicion> open = new LinkedHashSet<>();
 
@@ -77,6 +77,30 @@ public final class TestMistakes {
                 }
             }
         };
+    }
+
+    /** Returns a {@link #reporter()}. */
+    @Override
+    public Consumer<Mistake> get() {
+        return reporter();
+    }
+
+    /**
+     * Notes that a test begins to build a fault or a check, and returns what to run when the builder gets its final call or refuses a
+     * call. Without that, the test fails.
+     *
+     * @param remedy names the final calls
+     * @param builders the type of the builder, and those that it can turn into
+     */
+    public Runnable expectFinalCall(String remedy, Class<?>... builders) {
+        return RunningTests.of(cluster)
+                .find()
+                .flatMap(test -> BuilderCalls.lineIn(test, List.of(builders)))
+                .map(line -> new Mistake(
+                        builders[0].getSimpleName() + " at " + line,
+                        "has had no effect, because its final call is missing. End it with " + remedy))
+                .map(mistake -> suspect(() -> Optional.of(mistake)))
+                .orElse(() -> {});
     }
 
     /**

@@ -4,17 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.tidemark.broker.acl.AclOperation;
 import io.tidemark.internal.support.failures.Mistake;
+import io.tidemark.requests.ReplicationRule;
 import io.tidemark.requests.RequestObserver;
+import io.tidemark.requests.RequestRule;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TestMistakesIT {
     private static final Mistake MISTAKE = new Mistake("check", "was in vain");
@@ -127,6 +133,70 @@ class TestMistakesIT {
         send();
 
         assertThatThrownBy(test::close).hasMessageContainingAll("condition of the rule [PRODUCE", "no flag");
+    }
+
+    @Test
+    void onlyAFailedAssertionInTheCallbackOfASendFailsItsTest() throws Exception {
+        Producer<String, String> producer = cluster.clients().producer(String.class, String.class);
+        ProducerRecord<String, String> order = new ProducerRecord<>("orders", "order");
+        AutoCloseable throwing = begin("throws");
+        producer.send(order, (written, error) -> {
+                    throw new IllegalStateException("on purpose");
+                })
+                .get();
+        assertThatCode(throwing::close).doesNotThrowAnyException();
+
+        AutoCloseable asserting = begin("asserts");
+        producer.send(order, (written, error) -> assertThat(written.offset()).isEqualTo(7))
+                .get(20, TimeUnit.SECONDS);
+        assertThatThrownBy(asserting::close).hasMessageContainingAll("callback of producer", "expected: 7L");
+    }
+
+    @Test
+    void failsForUnfinishedRules() {
+        AutoCloseable test = begin("TestMistakesIT.failsForUnfinishedRules");
+        cluster.requests().on("PRODUCE").once();
+        replication().topic("orders");
+        cluster.access().deny("billing", AclOperation.READ);
+
+        assertThatThrownBy(test::close)
+                .hasMessageContainingAll("RequestRule at ", "TestMistakesIT.java:", "has had no effect", "onTopic")
+                .satisfies(failure -> assertThat(failure.getMessage().lines()).hasSize(4));
+    }
+
+    private ReplicationRule replication() {
+        return cluster.requests().replicationOf(1);
+    }
+
+    @Test
+    void passesKeptRefusedAndSharedRules() {
+        AutoCloseable test = begin("TestMistakesIT.passesKeptRefusedAndSharedRules");
+        RequestRule kept = cluster.requests().on("PRODUCE");
+        kept.once().loseAnswer().heal();
+        cluster.requests().observe(message -> {}).close();
+        RequestRule counted = cluster.requests();
+        assertThatThrownBy(() -> counted.times(0)).isInstanceOf(IllegalArgumentException.class);
+        RequestRule addressed = cluster.requests();
+        assertThatThrownBy(() -> addressed.toBroker(9)).hasMessageContaining("9");
+        setUpARule();
+
+        assertThatCode(test::close).doesNotThrowAnyException();
+    }
+
+    private void setUpARule() {
+        cluster.requests().on("FETCH");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = false)
+    void passesARuleThatAParameterLeavesOut(boolean isDisturbed) {
+        AutoCloseable test = begin("TestMistakesIT.passesARuleThatAParameterLeavesOut");
+        RequestRule write = cluster.requests().on("PRODUCE");
+        if (isDisturbed) {
+            write.hold();
+        }
+
+        assertThatCode(test::close).doesNotThrowAnyException();
     }
 
     @Test

@@ -57,7 +57,7 @@ public final class Clients implements AutoCloseable {
     private final String place;
     private final Set<String> forEveryKind;
     private final Deque<AutoCloseable> closings = new ArrayDeque<>();
-    volatile LocalClients local = new LocalClients();
+    volatile LocalClients local = new LocalClients(null);
 
     private Clients(TargetCluster cluster, String place, Set<String> forEveryKind) {
         this.cluster = cluster;

@@ -2,6 +2,7 @@ package io.tidemark.clients;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.clients.SendBuffer;
+import io.tidemark.internal.support.failures.Mistake;
 import io.tidemark.state.ReplicaRecord;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 @org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class LocalClients {
+    /** The class of the fixture's consumers, which cannot be loaded without kafka-clients. */
+    public static final String FIXTURE_CONSUMER = "io.tidemark.clients.WatchedConsumer";
+
     private final Set<Supplier<SendBuffer>> producers = ConcurrentHashMap.newKeySet();
     private final Map<String, Polled> consumers = new ConcurrentHashMap<>();
     private final List<Application> applications = new CopyOnWriteArrayList<>();
@@ -39,6 +44,13 @@ public final class LocalClients {
     private final Map<String, Long> lastUses = new ConcurrentHashMap<>();
 
     final SendingThreads senders = new SendingThreads();
+
+    /** Gives a producer what fails the test for an assertion in a callback; null outside of a cluster of the fixture. */
+    final @Nullable Supplier<Consumer<Mistake>> reporters;
+
+    public LocalClients(@Nullable Supplier<Consumer<Mistake>> reporters) {
+        this.reporters = reporters;
+    }
 
     /** An application that a test framework runs in this JVM. */
     public interface Application {
@@ -71,6 +83,7 @@ public final class LocalClients {
     static final class Polled {
         private final boolean hasNamedGroup;
         volatile long startNanos;
+        volatile boolean isInPoll;
         volatile @Nullable Thread thread;
 
         Polled(boolean hasNamedGroup) {
@@ -161,6 +174,12 @@ public final class LocalClients {
     public OptionalLong lastPollNanos(String clientId) {
         Polled polled = consumers.get(clientId);
         return polled == null || polled.thread == null ? OptionalLong.empty() : OptionalLong.of(polled.startNanos);
+    }
+
+    /** Returns true for a consumer of the fixture that is in a poll now. */
+    public boolean isInPoll(String clientId) {
+        Polled polled = consumers.get(clientId);
+        return polled != null && polled.isInPoll;
     }
 
     /** Returns true for an idle consumer with which the test only looks at records: it has not given it a group. */

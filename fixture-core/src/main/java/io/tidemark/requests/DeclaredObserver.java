@@ -7,7 +7,7 @@ import java.util.function.Consumer;
  * Gives other packages what they need to check an observer at the end of its test. Thread-safe.
  *
  * <pre>{@code
- * RequestRule watched = DeclaredObserver.passEach(rule, observers::add);
+ * RequestRule watched = DeclaredObserver.passEach(rule, observers::add, onEnd);
  * }</pre>
  *
  * @hidden
@@ -22,9 +22,13 @@ public final class DeclaredObserver {
         this.observer = observer;
     }
 
-    /** Returns a rule that passes each observer to a listener, also those of rules derived from it. */
-    public static RequestRule passEach(RequestRule rule, Consumer<DeclaredObserver> listener) {
-        return rule.whenObserved(observer -> listener.accept(new DeclaredObserver(observer)));
+    /**
+     * Returns a rule that passes each observer to a listener, also those of rules derived from it.
+     *
+     * @param onEnd runs when one of these rules gets a fault or an observer, or refuses a call
+     */
+    public static RequestRule passEach(RequestRule rule, Consumer<DeclaredObserver> listener, Runnable onEnd) {
+        return rule.whenObserved(observer -> listener.accept(new DeclaredObserver(observer)), onEnd);
     }
 
     /** Returns the topic that it selects; empty for all. */

@@ -27,15 +27,15 @@ public final class ReplicationRule {
 
     ReplicationRule(RequestRule requests, int... followerIds) {
         this(
-                requests.on(ApiKey.FETCH).fromNodes(named(followerIds)),
+                requests.on(ApiKey.FETCH).fromNodes(named(requests, followerIds)),
                 Arrays.toString(followerIds),
                 "",
                 EVERY_PARTITION);
     }
 
-    private static int[] named(int... followerIds) {
+    private static int[] named(RequestRule requests, int... followerIds) {
         if (followerIds.length == 0) {
-            throw new IllegalArgumentException("A stall needs a follower; name at least one broker");
+            throw requests.refused(new IllegalArgumentException("A stall needs a follower; name at least one broker"));
         }
         return followerIds;
     }
@@ -74,8 +74,8 @@ public final class ReplicationRule {
      */
     public RequestFault stallAt(long offset) {
         if (topic.isEmpty()) {
-            throw new IllegalStateException("A stall of broker " + followers
-                    + " needs a topic or a partition; chaos.stallReplication(id) stalls all of them");
+            throw fetches.refused(new IllegalStateException("A stall of broker " + followers
+                    + " needs a topic or a partition; chaos.stallReplication(id) stalls all of them"));
         }
         RequestRule rule = partition == EVERY_PARTITION ? fetches.topic(topic) : fetches.partition(topic, partition);
         String what = "stall replication" + (offset == 0 ? "" : " at offset " + offset);

@@ -41,7 +41,8 @@ import java.util.stream.IntStream;
  *
  * <p>The methods that return a {@link RequestFault} declare the fault. It is in effect from then on until it is healed.
  * If several faults match a request, they are applied in the order in which they were declared, until one of them ends
- * the request. Delays are measured by the cluster's clock.
+ * the request. Delays are measured by the cluster's clock. If a test's method begins a rule and never gives it a fault or an observer,
+ * the test fails at its end.
  */
 @ApiStatus.Stable
 public final class RequestRule {
@@ -57,7 +58,8 @@ public final class RequestRule {
             FaultListener faultListener,
             Supplier<Consumer<Mistake>> reporters,
             Consumer<RequestFault> onDeclared,
-            Consumer<RequestObserver> onObserver) {}
+            Consumer<RequestObserver> onObserver,
+            Runnable onEnd) {}
 
     RequestRule(
             RequestFaultRegistry registry,
@@ -65,7 +67,7 @@ public final class RequestRule {
             FaultListener faultListener,
             Supplier<Consumer<Mistake>> reporters,
             long seed) {
-        this(new Context(registry, nodeCheck, faultListener, reporters, fault -> {}, observer -> {}), seed);
+        this(new Context(registry, nodeCheck, faultListener, reporters, fault -> {}, observer -> {}, () -> {}), seed);
     }
 
     private RequestRule(Context context, long seed) {
@@ -96,13 +98,14 @@ public final class RequestRule {
                         context.faultListener(),
                         context.reporters(),
                         context.onDeclared().andThen(listener),
-                        context.onObserver()),
+                        context.onObserver(),
+                        context.onEnd()),
                 scope,
                 trigger,
                 condition);
     }
 
-    RequestRule whenObserved(Consumer<RequestObserver> listener) {
+    RequestRule whenObserved(Consumer<RequestObserver> listener, Runnable onEnd) {
         return new RequestRule(
                 new Context(
                         context.registry(),
@@ -110,7 +113,8 @@ public final class RequestRule {
                         context.faultListener(),
                         context.reporters(),
                         context.onDeclared(),
-                        listener),
+                        listener,
+                        onEnd),
                 scope,
                 trigger,
                 condition);
@@ -127,15 +131,15 @@ public final class RequestRule {
      * @throws IllegalArgumentException if there is no such API
      */
     public RequestRule on(String... apis) {
-        return on(Arrays.stream(apis).map(RequestRule::apiNamed).toArray(ApiKey[]::new));
+        return on(Arrays.stream(apis).map(this::apiNamed).toArray(ApiKey[]::new));
     }
 
-    private static ApiKey apiNamed(String name) {
+    private ApiKey apiNamed(String name) {
         try {
             return ApiKey.valueOf(name);
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "Kafka has no API [" + name + "]; expected one of " + Arrays.toString(ApiKey.values()), e);
+            throw refused(new IllegalArgumentException(
+                    "Kafka has no API [" + name + "]; expected one of " + Arrays.toString(ApiKey.values()), e));
         }
     }
 
@@ -181,8 +185,10 @@ public final class RequestRule {
     }
 
     private Set<Integer> known(int... nodeIds) {
-        for (int nodeId : nodeIds) {
-            context.nodeCheck().accept(nodeId);
+        try {
+            IntStream.of(nodeIds).forEach(context.nodeCheck());
+        } catch (RuntimeException e) {
+            throw refused(e);
         }
         return IntStream.of(nodeIds).boxed().collect(Collectors.toSet());
     }
@@ -232,9 +238,10 @@ public final class RequestRule {
         return with(trigger.skip(positive(passed, "count to let pass")));
     }
 
-    private static int positive(int value, String what) {
+    private int positive(int value, String what) {
         if (value < 1) {
-            throw new IllegalArgumentException("A fault cannot have [" + value + "] as its " + what + ": 1 or more");
+            throw refused(
+                    new IllegalArgumentException("A fault cannot have [" + value + "] as its " + what + ": 1 or more"));
         }
         return value;
     }
@@ -255,8 +262,8 @@ public final class RequestRule {
      */
     public RequestRule withProbability(double probability, long seed) {
         if (!(probability > 0 && probability <= 1)) {
-            throw new IllegalArgumentException(
-                    "A fault cannot be triggered with the probability [" + probability + "]: above 0, up to 1");
+            throw refused(new IllegalArgumentException(
+                    "A fault cannot be triggered with the probability [" + probability + "]: above 0, up to 1"));
         }
         return with(trigger.probability(probability, seed));
     }
@@ -347,8 +354,8 @@ public final class RequestRule {
      */
     public RequestFault forgetIdleConnections(Duration idle) {
         if (idle.toMillis() < 1) {
-            throw new IllegalArgumentException("Connections cannot be forgotten after [" + idle
-                    + "]: give 1 ms or more, or use forgetConnections() for all that are open now");
+            throw refused(new IllegalArgumentException("Connections cannot be forgotten after [" + idle
+                    + "]: give 1 ms or more, or use forgetConnections() for all that are open now"));
         }
         return declare(
                 "forget connections idle for " + idle,
@@ -411,7 +418,8 @@ public final class RequestRule {
     /** Limits the bandwidth of each connection, for requests and answers. */
     public RequestFault limitBandwidth(long bytesPerSecond) {
         if (bytesPerSecond < 1) {
-            throw new IllegalArgumentException("No request ever passes at [" + bytesPerSecond + "] bytes a second");
+            throw refused(
+                    new IllegalArgumentException("No request ever passes at [" + bytesPerSecond + "] bytes a second"));
         }
         return declare(
                 "limit to " + bytesPerSecond + " bytes/s",
@@ -500,6 +508,7 @@ public final class RequestRule {
     }
 
     private RequestObserver observe(Consumer<ObservedMessage> listener, boolean holds) {
+        context.onEnd().run();
         if (!trigger.equals(Trigger.always(trigger.seed()))) {
             throw new IllegalStateException("Cannot observe [" + this
                     + "]: an observer gets all matching requests; count them in its listener");
@@ -519,6 +528,7 @@ public final class RequestRule {
     }
 
     RequestFault declare(String what, String effect, RequestAction action) {
+        context.onEnd().run();
         String name = what + ": " + scope + trigger;
         RequestFaultRegistry registry = context.registry();
         FaultListener faultListener = context.faultListener();
@@ -529,6 +539,12 @@ public final class RequestRule {
         faultListener.onAction("requests", name, text.beginning());
         context.onDeclared().accept(fault);
         return fault;
+    }
+
+    /** Returns the exception of an invalid call. A test may expect it, so the rule needs no fault afterwards. */
+    RuntimeException refused(RuntimeException reason) {
+        context.onEnd().run();
+        return reason;
     }
 
     /** Returns for example {@code PRODUCE from [orders-app] once}. */

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.TestMistakes;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.internal.engine.content.RecordDecoding;
 import io.tidemark.chaos.internal.engine.injection.StepFaults;
@@ -73,6 +74,7 @@ import org.jspecify.annotations.Nullable;
 public final class ExactlyOnce {
 
     private final Cluster cluster;
+    private final Runnable onEnd;
     private final Map<String, LongFunction<? extends Collection<String>>> values = new HashMap<>();
     private boolean allowsRepeats;
     private boolean isOrdered = true;
@@ -121,6 +123,7 @@ public final class ExactlyOnce {
     private ExactlyOnce(Cluster cluster) {
         this.cluster = cluster;
         this.seed = cluster.seed();
+        this.onEnd = TestMistakes.of(cluster).expectFinalCall("verify() or verdict()", ExactlyOnce.class);
     }
 
     /** The steps of a test while the application runs: faults, sends and kills. */
@@ -310,8 +313,8 @@ public final class ExactlyOnce {
      */
     public ExactlyOnce reading(String name, Callable<? extends Iterable<?>> rows) {
         if (name.isBlank() || readers.putIfAbsent(name, rows) != null) {
-            throw new IllegalArgumentException(
-                    "Each call of reading(...) needs a name of its own, such as mongo.payment: [" + name + "]");
+            throw refused(new IllegalArgumentException(
+                    "Each call of reading(...) needs a name of its own, such as mongo.payment: [" + name + "]"));
         }
         return this;
     }
@@ -364,7 +367,8 @@ public final class ExactlyOnce {
      */
     public ExactlyOnce closingWindows(Duration step) {
         if (step.compareTo(Duration.ofSeconds(1)) < 0) {
-            throw new IllegalArgumentException("The step of closingWindows() must be at least a second: " + step);
+            throw refused(
+                    new IllegalArgumentException("The step of closingWindows() must be at least a second: " + step));
         }
         windowStep = step;
         return this;
@@ -614,8 +618,8 @@ public final class ExactlyOnce {
 
     private ProducerRecord<?, ?> recordOf(Object value) {
         if (inputs.size() != 1) {
-            throw new IllegalStateException(
-                    "An example of a value needs one topic. Call from(topic) first, or pass a ProducerRecord");
+            throw refused(new IllegalStateException(
+                    "An example of a value needs one topic. Call from(topic) first, or pass a ProducerRecord"));
         }
         return new ProducerRecord<>(inputs.get(0), value);
     }
@@ -844,6 +848,7 @@ public final class ExactlyOnce {
      */
     public ExactlyOnceVerdict verdict() throws Exception {
 
+        onEnd.run();
         Pipeline.Factory made = factory;
         if (made == null || (inputs.isEmpty() && source == null)) {
             throw new IllegalStateException(
@@ -971,9 +976,16 @@ public final class ExactlyOnce {
                 .toList();
     }
 
-    private static int atLeast(int least, int count, String name) {
+    /** Returns the exception of an invalid call. A test may expect it, so the verdict need not run afterwards. */
+    private RuntimeException refused(RuntimeException reason) {
+        onEnd.run();
+        return reason;
+    }
+
+    private int atLeast(int least, int count, String name) {
         if (count < least) {
-            throw new IllegalArgumentException("The number of " + name + " must be at least " + least + ": " + count);
+            throw refused(new IllegalArgumentException(
+                    "The number of " + name + " must be at least " + least + ": " + count));
         }
         return count;
     }

@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
+import io.tidemark.TestMistakes;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.internal.engine.report.ReportFiles;
 import io.tidemark.chaos.internal.killtests.KillSequence;
@@ -56,6 +57,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 @ApiStatus.Stable
 public final class KillTest {
     private final List<Cluster> clusters;
+    private final Runnable onEnd;
     private String clientId = "";
     private Set<ClientFault> faults = Set.of(ClientFault.KILL);
     private Set<String> sameRecords = Set.of();
@@ -63,6 +65,7 @@ public final class KillTest {
 
     private KillTest(List<Cluster> clusters) {
         this.clusters = clusters;
+        this.onEnd = TestMistakes.of(clusters.get(0)).expectFinalCall("verdict(test)", KillTest.class);
     }
 
     /** The test that is repeated. */
@@ -128,6 +131,7 @@ public final class KillTest {
      * @throws Exception if the test fails without a kill
      */
     public KillVerdict verdict(Body test) throws Exception {
+        onEnd.run();
         KillSequence runs = new KillSequence(
                 new Settings(clientId, faults, sameRecords, timeLimit),
                 ReportFiles.currentTest(),
