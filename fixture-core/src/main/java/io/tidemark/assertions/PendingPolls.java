@@ -6,6 +6,7 @@ import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.internal.observe.quiet.HeldInput;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.Comparator;
@@ -21,8 +22,14 @@ final class PendingPolls {
     /** Longer than usual, because each check copies the account of all requests. */
     private static final Duration INTERVAL = Duration.ofMillis(10);
 
-    /** How long a poll may stay unseen beyond {@code fetch.max.wait.ms}. The end of this wait passes nothing. */
-    private static final Duration UNSEEN = Duration.ofSeconds(2);
+    /**
+     * The time in which a consumer that polls is expected to show a new poll. A poll of Spring lasts up to five seconds, and the metric
+     * of its beginning counts whole seconds.
+     */
+    private static final Duration NEXT_POLL = Duration.ofSeconds(6);
+
+    /** The time after that in which a longer poll is looked for, beyond {@code fetch.max.wait.ms}. */
+    private static final Duration UNSEEN = Duration.ofMillis(500);
 
     private final TopicAssert topic;
     private final Cluster cluster;
@@ -69,6 +76,7 @@ final class PendingPolls {
         }
         // A poll shows late. Input may also never stop, and a consumer may poll while it has paused a partition.
         long endNanos = System.nanoTime();
+        Deadline nextPoll = Deadline.after(NEXT_POLL);
         Duration fetchMaxWait = left.stream()
                 .map(HeldInput::fetchMaxWait)
                 .max(Comparator.naturalOrder())
@@ -80,14 +88,15 @@ final class PendingPolls {
                         "topic",
                         cluster,
                         () -> Optional.of(new Pending(held().stream()
-                                .filter(held -> held.isHeldSince(endNanos))
+                                .filter(held -> held.isHeldSince(endNanos)
+                                        && !(nextPoll.hasPassed() && held.mayBePollingSince(endNanos)))
                                 .toList())),
                         Absence.UNEXPLAINED,
                         seen -> null,
                         name),
                 new Expectation<Pending>("work on the input", "finished", Pending::verdict)
                         .reporting(pending -> new Mismatch.Absent(name)),
-                rest().goingOnFor(fetchMaxWait.plus(UNSEEN)).every(INTERVAL));
+                rest().goingOnFor(NEXT_POLL.plus(fetchMaxWait).plus(UNSEEN)).every(INTERVAL));
     }
 
     private List<HeldInput> held() {

@@ -387,7 +387,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      *
      * <p>After {@code eventually()}, this and each other claim that an empty topic would pass waits while a consumer has fetched this
      * test's input and has not polled again. It fails if that consumer still does not poll after the timeout, plus
-     * {@code fetch.max.wait.ms} and two seconds. A missing commit or an open transaction in another topic does not make it wait. A
+     * {@code fetch.max.wait.ms} and about seven seconds. A missing commit or an open transaction in another topic does not make it wait. A
      * running cluster shows no fetches, so there is no such wait.
      *
      * <ul>
@@ -396,6 +396,9 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      *       input.
      *   <li>Every connected consumer counts, except an injected one that the test's thread polls. If the test reads the input with a
      *       consumer of its own, close that before the assertion.
+     *   <li>A consumer with paused partitions polls without fetching, so the assertion waits for the whole timeout, and then passes.
+     *       It also passes then if a consumer in another JVM hangs, because its requests look the same. A paused consumer on a virtual
+     *       thread is seen only if its polls last at most five seconds.
      * </ul>
      *
      * <p>After that poll, it waits for the records that the application's producers in this JVM hold, for example because of
@@ -476,6 +479,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * and {@code containsValues("a", "c")} fails.
      */
     public TopicAssert containsValues(@Nullable String @Nullable ... values) {
+        requireAny(values, "value");
         GivenValues given = GivenValues.of(values);
         return checkTopic(
                 "values",
@@ -492,6 +496,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * input, which does not prove that none arrives later. {@link #whenProcessed} proves that.
      */
     public TopicAssert doesNotContainValues(@Nullable String @Nullable ... values) {
+        requireAny(values, "value");
         GivenValues given = GivenValues.of(values);
         return checkRecords(
                 "values",

@@ -25,6 +25,11 @@ class WatchedConsumer<K, V> extends KafkaConsumer<K, V> {
     public ConsumerRecords<K, V> poll(Duration timeout) {
         polled.startNanos = System.nanoTime();
         polled.thread = Thread.currentThread();
-        return super.poll(timeout);
+        polled.isInPoll = true;
+        try {
+            return super.poll(timeout);
+        } finally {
+            polled.isInPoll = false;
+        }
     }
 }

@@ -7,12 +7,21 @@ import java.util.OptionalLong;
 /**
  * Input of a test that a consumer has fetched. Nothing shows that the consumer has come back for more.
  *
- * @param polledAfterNanos a value of {@link System#nanoTime} after which it has begun its last poll, if this JVM knows one
+ * @param polledAfterNanos a value of {@link System#nanoTime} after which it has been in a poll, if this JVM knows one
+ * @param isAcquired true for a share consumer, whose requests show for certain that it holds the records
  */
-public record HeldInput(Delivery delivery, Duration fetchMaxWait, OptionalLong polledAfterNanos) {
+public record HeldInput(Delivery delivery, Duration fetchMaxWait, OptionalLong polledAfterNanos, boolean isAcquired) {
     /** Returns true if the consumer had the records at a moment, and is not known to have polled since. */
     public boolean isHeldSince(long nanos) {
         return delivery.when().nanos() - nanos < 0 && polledAfterNanos.stream().noneMatch(polled -> polled - nanos > 0);
+    }
+
+    /**
+     * Returns true if the consumer may have been polling unseen since a moment. With paused partitions, a poll sends no fetch.
+     * It takes the stacks of all threads.
+     */
+    public boolean mayBePollingSince(long nanos) {
+        return !isAcquired && (polledAfterNanos.isEmpty() || PollingThreads.isAnyInPollSince(nanos));
     }
 
     public String text() {

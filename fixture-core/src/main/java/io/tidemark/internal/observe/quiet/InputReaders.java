@@ -119,10 +119,13 @@ public record InputReaders(Account account, LocalClients local, Set<String> conn
         Delivery last = deliveries.get(deliveries.size() - 1);
         ClientProfile client = account.client(last.clientId());
         OptionalLong polled = lastPoll(client.id(), beans);
-        Stream<Delivery> held = client.shareSteps().isEmpty()
-                ? unpolled(deliveries, client, polled)
-                : deliveries.stream().filter(sent -> !isAcknowledged(sent, client));
-        return held.limit(1).map(sent -> new HeldInput(sent, Duration.ofMillis(client.fetchMaxWaitMs()), polled));
+        boolean isAcquired = !client.shareSteps().isEmpty();
+        Stream<Delivery> held = isAcquired
+                ? deliveries.stream().filter(sent -> !isAcknowledged(sent, client))
+                : unpolled(deliveries, client, polled);
+        OptionalLong inPoll = local.isInPoll(client.id()) ? OptionalLong.of(System.nanoTime()) : polled;
+        return held.limit(1)
+                .map(sent -> new HeldInput(sent, Duration.ofMillis(client.fetchMaxWaitMs()), inPoll, isAcquired));
     }
 
     /** A poll asks for the next records before it returns the last ones of a response. Only a later poll asks again. */

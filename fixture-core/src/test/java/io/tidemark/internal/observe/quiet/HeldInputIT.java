@@ -20,20 +20,25 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** After {@code eventually()}, a claim that an empty topic would pass waits for the consumers that work on the test's input. */
 @Timeout(120)
+@Isolated("A long poll of another test could be that of a consumer which hangs here")
 class HeldInputIT {
     private static final String HELD = "has fetched orders-0 from offset 0, and has not polled again";
 
@@ -141,6 +146,43 @@ class HeldInputIT {
         billing.pause(billing.assignment());
 
         assertPassesWhilePolling(billing, bills(SHORT));
+    }
+
+    /** Without a reporter, a consumer shows no more of its polls than one in another JVM. */
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"org.apache.kafka.common.metrics.JmxReporter", ""})
+    void pausedConsumerInOneLongPollDoesNotCount(String reporters) {
+        shop.write("orders");
+        shop.write("orders");
+        Consumer<String, String> billing =
+                shop.receive("orders", "billing", "max.poll.records=1", "metric.reporters=" + reporters);
+
+        assertPassesInOnePoll(billing);
+    }
+
+    @Test
+    void pausedConsumerOfTheFixtureInOneLongPollDoesNotCount() throws Exception {
+        shop.write("orders");
+        shop.write("orders");
+        Consumer<String, String> billing =
+                shop.cluster.clients().consumer(String.class, String.class, Map.of("max.poll.records", "1"));
+        billing.subscribe(List.of("orders"));
+        assertThat(other.submit(() -> billing.poll(LONG)).get()).hasSize(1);
+
+        assertPassesInOnePoll(billing);
+    }
+
+    private void assertPassesInOnePoll(Consumer<String, String> billing) {
+        billing.pause(billing.assignment());
+        Future<?> poll = other.submit(() -> billing.poll(LONG));
+        try {
+            assertThat(holders()).hasSize(1);
+            bills(Duration.ofSeconds(1)).hasNoRecords();
+        } finally {
+            billing.wakeup();
+            assertThatThrownBy(poll::get).hasCauseInstanceOf(WakeupException.class);
+        }
     }
 
     @Test

@@ -58,7 +58,7 @@ final class PlayedShop implements AutoCloseable {
                 "enable.auto.commit", "false",
                 "allow.auto.create.topics", "false",
                 "fetch.max.wait.ms", "50"));
-        Stream.of(settings).map(each -> each.split("=")).forEach(pair -> config.put(pair[0], pair[1]));
+        Stream.of(settings).map(each -> each.split("=", 2)).forEach(pair -> config.put(pair[0], pair[1]));
         Consumer<String, String> consumer =
                 new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer());
         consumers.add(consumer);
