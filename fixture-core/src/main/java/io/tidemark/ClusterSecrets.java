@@ -5,10 +5,14 @@ import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.content.secrets.SecretRule;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.content.secrets.StoredSecrets;
+import io.tidemark.internal.nodes.account.When;
+import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.internal.observe.recording.RecordedSecrets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,7 +49,20 @@ public final class ClusterSecrets {
         KnownSecrets.noteAll(cluster.faultLog().secrets());
         KnownSecrets.noteSystemProperties();
         read(() -> ClusterWork.localClients(cluster).forEachSetting(KnownSecrets::noteSetting));
+        read(() -> ClusterInternals.attached(cluster, WrittenSecrets.class, WrittenSecrets::new)
+                .noteNewIn(cluster.journal().account().copy().writes()));
         return own.andKnown();
+    }
+
+    /** Notes the secrets in the writes that the account has kept, because their topic may be deleted. It reads each write once. */
+    private static final class WrittenSecrets {
+        private Set<When> noted = Set.of();
+
+        synchronized void noteNewIn(List<Write> writes) {
+            writes.stream().filter(write -> !noted.contains(write.when())).forEach(write -> write.records()
+                    .forEach(KnownSecrets::noteRecord));
+            noted = writes.stream().map(Write::when).collect(Collectors.toSet());
+        }
     }
 
     /** Returns true if a recording of the cluster may have something that its pages hide. */
@@ -81,7 +98,7 @@ public final class ClusterSecrets {
             source.run();
         } catch (RuntimeException e) {
             // A damaged node must not prevent the evidence. Configs themselves are hidden without knowing their values.
-            LOG.debug("Cannot read configs to find their secrets", e);
+            LOG.debug("Cannot read configs or writes to find their secrets", e);
         }
     }
 }

@@ -88,8 +88,13 @@ public final class KnownSecrets {
     }
 
     public static void noteRecord(ReplicaRecord record) {
-        noteContent("key", RecordText.exactKey(record));
-        noteContent("value", RecordText.exactValue(record));
+        String key = RecordText.exactKey(record);
+        String value = RecordText.exactValue(record);
+        noteContent("key", key);
+        noteContent("value", value);
+        if (key != null && value != null && value.length() >= SecretValues.SHORTEST && NamedValues.namesSecret(key)) {
+            addWithParts(value, KnownSecrets::addOfData);
+        }
         // Spring adds the same headers again at each attempt.
         record.headers().stream()
                 .distinct()

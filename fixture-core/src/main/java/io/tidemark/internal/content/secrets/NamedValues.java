@@ -77,6 +77,14 @@ final class NamedValues {
         return found;
     }
 
+    /** Returns true if the key of a record names its value as a secret, as {@code db.password} does and {@code token-17} does not. */
+    static boolean namesSecret(String key) {
+        String lastWords = key.substring(Math.max(0, key.length() - LONGEST_NAME));
+        return SecretName.of(lastWords).isOfSecretData()
+                && new NamedValues(lastWords + "=x", false)
+                        .secrets().stream().anyMatch(value -> value.start() > lastWords.length());
+    }
+
     /** Returns true if a placeholder or a sentence begins at an index. */
     static boolean isNoValue(String text, int start) {
         NamedValues values = new NamedValues(text, false);

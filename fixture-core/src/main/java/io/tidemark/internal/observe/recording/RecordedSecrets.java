@@ -8,6 +8,7 @@ import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.observe.timeline.GroupTimeline;
 import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.io.IOException;
@@ -46,7 +47,8 @@ public record RecordedSecrets(Secrets secrets, BiFunction<String, ReplicaRecord,
 
     private boolean areIn(TopicImage topic, RecordingFile recording) throws IOException {
         Predicate<ReplicaRecord> isSecret = InternalTopics.contains(topic.name())
-                ? this::hasKnownValue
+                ? record -> hasKnownValue(record)
+                        || (topic.name().equals(InternalTopics.CONSUMER_OFFSETS) && hasSecretMetadata(record))
                 : record -> hasSecret(decoder.apply(topic.name(), record));
         for (int partition : topic.partitions().keySet()) {
             if (anyRecord(
@@ -74,6 +76,12 @@ public record RecordedSecrets(Secrets secrets, BiFunction<String, ReplicaRecord,
                 secrets::hide,
                 Stream.concat(Stream.of(record), record.headers().stream().distinct())
                         .map(Object::toString));
+    }
+
+    private boolean hasSecretMetadata(ReplicaRecord commit) {
+        String metadata = GroupTimeline.metadataOf(commit);
+        KnownSecrets.noteContent("metadata", metadata);
+        return changesAny(secrets::hide, Stream.of(metadata));
     }
 
     /** Kafka's own records are binary, so the form of a secret would be found in them only by chance. */

@@ -36,6 +36,14 @@ public final class GroupTimeline {
 
     private GroupTimeline() {}
 
+    /** Returns the text that a consumer has committed with an offset; empty for the other records of the offsets topic. */
+    public static String metadataOf(ReplicaRecord record) {
+        CoordinatorRecord coordinator = CoordinatorRecord.of(record);
+        return coordinator == null || coordinator.type() != OFFSET_KEY
+                ? ""
+                : coordinator.value(new OffsetCommitValue()).metadata();
+    }
+
     /** Returns the last generation committed to the log; empty if the group has none or was deleted. */
     public static OptionalInt generation(ClusterNodes nodes, String groupId) {
         List<PartitionState> partitions = nodes.view().partitions().stream()

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterRecording;
+import io.tidemark.ClusterSecrets;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.security.Security;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -23,8 +25,11 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.clients.consumer.Consumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -103,6 +108,44 @@ class UploadedFilesIT {
                 .content()
                 .contains("customer-17=got hidden")
                 .doesNotContain("canary");
+    }
+
+    @Test
+    void aSecretIsKnownByTheKeyOfItsRecordAndAfterItsTopicIsDeleted() throws Exception {
+        try (Cluster cluster =
+                Cluster.builder().topic("settings").topic("logins").start()) {
+            Producer<String, String> producer = cluster.clients().producer(String.class, String.class);
+            producer.send(new ProducerRecord<>("settings", "smtp.password", "canary-of-key"));
+            producer.send(new ProducerRecord<>("settings", "token-17", "ordinary-value"))
+                    .get();
+            producer.send(new ProducerRecord<>("logins", "pwd=canary-of-deleted"))
+                    .get();
+            cluster.clients().admin().deleteTopics(List.of("logins")).all().get();
+
+            Evidence.of(cluster, "test", new AssertionError("got canary-of-key, canary-of-deleted, ordinary-value"))
+                    .writeTo(folder);
+        }
+
+        assertThat(folder.resolve("cluster.html"))
+                .content()
+                .contains("got hidden, hidden, ordinary-value")
+                .doesNotContain("canary");
+    }
+
+    @Test
+    void aRecordingIsPrivateIfTheMetadataOfACommitHasASecret() {
+        try (Cluster cluster = Cluster.builder().topic("orders").start()) {
+            Consumer<String, String> consumer = cluster.clients().consumer(String.class, String.class);
+
+            assertThat(Stream.of("AgAAAYxzT2kA", "api_key=canary-of-commit").map(metadata -> {
+                        consumer.commitSync(
+                                Map.of(new TopicPartition("orders", 0), new OffsetAndMetadata(0, metadata)));
+                        Path file = folder.resolve(metadata.length() + ".zip");
+                        ClusterRecording.save(cluster, file);
+                        return ClusterSecrets.mayBeInRecording(cluster, file);
+                    }))
+                    .containsExactly(false, true);
+        }
     }
 
     @Test
