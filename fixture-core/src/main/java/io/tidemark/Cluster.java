@@ -554,7 +554,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
          */
         public Cluster start() {
             return ClusterStartListener.announce(
-                    Cluster.start(spec(), newBackend()).services().startDeclared(services));
+                    Cluster.start(ClusterSpec.of(this), newBackend()).services().startDeclared(services));
         }
 
         /**
@@ -570,7 +570,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
          */
         public Cluster start(Backend backend) {
             return ClusterStartListener.announce(
-                    Cluster.start(spec(), backend).services().startDeclared(services));
+                    Cluster.start(ClusterSpec.of(this), backend).services().startDeclared(services));
         }
 
         @Override

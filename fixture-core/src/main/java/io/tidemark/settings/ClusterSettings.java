@@ -448,7 +448,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
         return present.keySet().stream().filter(present::get).toList();
     }
 
-    public ClusterSpec spec() {
+    ClusterSpec spec() {
         RunProperties.checkSystemProperties();
         ReplayNotice.warnWithoutPlatform();
         if (backend == BackendType.RUNNING && !settingsOfNodes().isEmpty()) {
