@@ -2,6 +2,7 @@ package io.tidemark.clients;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.clients.ProducerBuffer;
+import io.tidemark.internal.clients.SerdeTypes;
 import io.tidemark.internal.clients.UnsecuredTokens;
 import io.tidemark.internal.support.failures.Closing;
 import java.time.Duration;
@@ -9,6 +10,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -94,7 +97,7 @@ public final class Clients implements AutoCloseable {
 
     /** Creates a producer like {@link #producer(Class, Class)}. The given settings override the fixture's defaults. */
     public <K, V> Producer<K, V> producer(Class<K> key, Class<V> value, Map<String, ?> settings) {
-        Map<String, ?> all = SerdeTypes.complete(cluster, key, value, "serializer", settings);
+        Map<String, ?> all = withSerdes(key, value, "serializer", settings);
         return make(
                 all.containsKey("key.serializer") ? null : SerdeTypes.of(key).serializer(),
                 all.containsKey("value.serializer")
@@ -143,7 +146,7 @@ public final class Clients implements AutoCloseable {
     }
 
     Map<String, ?> withDeserializers(Class<?> key, Class<?> value, Map<String, ?> settings) {
-        return SerdeTypes.complete(cluster, key, value, "deserializer", settings);
+        return withSerdes(key, value, "deserializer", settings);
     }
 
     /** Returns the deserializer for a type, or null if the settings name one, which Kafka then creates. */
@@ -261,5 +264,22 @@ public final class Clients implements AutoCloseable {
             closings.addLast(closing);
         }
         return client;
+    }
+
+    /**
+     * Adds the serdes of the cluster's services for types that Kafka has none for.
+     *
+     * @param role {@code serializer} or {@code deserializer}
+     */
+    private Map<String, ?> withSerdes(Class<?> key, Class<?> value, String role, Map<String, ?> settings) {
+        Map<String, Object> all = new LinkedHashMap<>();
+        for (String part : List.of("key.", "value.")) {
+            Class<?> type = part.equals("key.") ? key : value;
+            if (!settings.containsKey(part + role) && !SerdeTypes.isKnown(type)) {
+                all.putAll(cluster.serdeConfig(type, part + role));
+            }
+        }
+        all.putAll(settings);
+        return all;
     }
 }

@@ -2,6 +2,7 @@ package io.tidemark.clients;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.clients.PartReader;
+import io.tidemark.internal.clients.SerdeTypes;
 import io.tidemark.state.ReplicaRecord;
 import java.util.HashMap;
 import java.util.Map;

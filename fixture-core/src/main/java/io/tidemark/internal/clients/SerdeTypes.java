@@ -1,11 +1,9 @@
-package io.tidemark.clients;
+package io.tidemark.internal.clients;
 
-import io.tidemark.broker.types.ApiStatus;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -20,12 +18,7 @@ import org.apache.kafka.common.utils.Bytes;
  * <pre>{@code
  * Serializer<Long> serializer = SerdeTypes.of(Long.class).serializer();
  * }</pre>
- *
- * @hidden
  */
-@ApiStatus.Internal
-@org.jetbrains.annotations.ApiStatus.Internal
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class SerdeTypes {
     private static final Map<Class<?>, Supplier<Serde<?>>> SERDES = serdes();
 
@@ -47,35 +40,17 @@ public final class SerdeTypes {
         return serdes;
     }
 
-    static boolean isKnown(Class<?> type) {
+    public static boolean isKnown(Class<?> type) {
         return SERDES.containsKey(type);
     }
 
     @SuppressWarnings("unchecked")
-    static <T> Serde<T> of(Class<T> type) {
+    public static <T> Serde<T> of(Class<T> type) {
         Supplier<Serde<?>> serde = SERDES.get(type);
         if (serde == null) {
             throw unknown(type);
         }
         return (Serde<T>) serde.get();
-    }
-
-    /**
-     * Adds the serdes of the cluster's services for types that Kafka has none for.
-     *
-     * @param role {@code serializer} or {@code deserializer}
-     */
-    static Map<String, ?> complete(
-            TargetCluster cluster, Class<?> key, Class<?> value, String role, Map<String, ?> settings) {
-        Map<String, Object> all = new LinkedHashMap<>();
-        for (String part : List.of("key.", "value.")) {
-            Class<?> type = part.equals("key.") ? key : value;
-            if (!settings.containsKey(part + role) && !SERDES.containsKey(type)) {
-                all.putAll(cluster.serdeConfig(type, part + role));
-            }
-        }
-        all.putAll(settings);
-        return all;
     }
 
     /**
