@@ -219,6 +219,23 @@
       <build>
         <plugins>
           <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-shade-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>one-file</id>
+                <configuration>
+                  <artifactSet>
+                    <excludes combine.children="append">
+                      <!-- In a release, the broker's jar already contains it. -->
+                      <exclude>org.bitbucket.b_c:jose4j</exclude>
+                    </excludes>
+                  </artifactSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>

@@ -2,14 +2,14 @@ package io.tidemark.broker.quorum;
 
 import io.tidemark.broker.disk.Disk;
 import io.tidemark.broker.raft.ElectionState;
-import io.tidemark.broker.text.JsonReader;
-import io.tidemark.broker.text.JsonValue;
-import io.tidemark.broker.text.JsonValue.JsonMissing;
 import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.SortedSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code quorum-state} in the folder of the metadata log, a JSON object with the election state. Version 0,
@@ -64,14 +64,14 @@ final class QuorumStateFile {
         return new String(disk.readAll(file), StandardCharsets.UTF_8);
     }
 
-    private ElectionState parse(String text) throws IOException {
-        JsonValue json = JsonReader.readIfJson(text).orElse(JsonMissing.VALUE);
-        JsonValue votedDirectory = json.path("votedDirectoryId");
+    /** Finds the four fields by their names. Every restart of a node reads this file, and the JSON reader would load nine classes. */
+    private ElectionState parse(String json) throws IOException {
+        String votedDirectory = textField(json, "votedDirectoryId");
         return new ElectionState(
-                intField(json, "leaderEpoch", text),
-                intField(json, "leaderId", text),
-                intField(json, "votedId", text),
-                votedDirectory.isAbsent() ? Uuid.ZERO : Uuid.fromString(votedDirectory.text()));
+                intField(json, "leaderEpoch"),
+                intField(json, "leaderId"),
+                intField(json, "votedId"),
+                votedDirectory == null ? Uuid.ZERO : Uuid.fromString(votedDirectory));
     }
 
     /** Writes the state and blocks until it is durable, as a voter must. From any thread, one at a time. */
@@ -84,7 +84,6 @@ final class QuorumStateFile {
         disk.rewrite(file, bytes(state, kraftVersion));
     }
 
-    /** Puts the text together directly, so that the start of a new cluster loads no classes for JSON. */
     private byte[] bytes(ElectionState state, short kraftVersion) {
         if (kraftVersion > 0) {
             return ("{\"leaderId\":" + state.leaderId() + ",\"leaderEpoch\":" + state.leaderEpoch() + ",\"votedId\":"
@@ -108,11 +107,19 @@ final class QuorumStateFile {
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 
-    private int intField(JsonValue json, String name, String text) throws IOException {
-        if (!json.path(name).is(JsonValue.Kind.NUMBER)) {
-            throw new IOException("Quorum state in " + file + " has no number [" + name + "]: " + text
+    private int intField(String json, String name) throws IOException {
+        Matcher matcher =
+                Pattern.compile("\"" + name + "\"\\s*:\\s*(-?\\d{1,10})").matcher(json);
+        if (!matcher.find()) {
+            throw new IOException("Quorum state in " + file + " has no number [" + name + "]: " + json
                     + ". Restore the file; without it this node could vote twice in an epoch");
         }
-        return Integer.parseInt(json.path(name).text());
+        return Integer.parseInt(matcher.group(1));
+    }
+
+    private static @Nullable String textField(String json, String name) {
+        Matcher matcher =
+                Pattern.compile("\"" + name + "\"\\s*:\\s*\"([^\"]*)\"").matcher(json);
+        return matcher.find() ? matcher.group(1) : null;
     }
 }
