@@ -2,6 +2,7 @@ package io.tidemark.standalone;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.types.HostPort;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.internal.support.http.GuardedServer;
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class ControlServer {
             http = new GuardedServer(
                     "control", host, port, null, threads -> Executors.newFixedThreadPool(THREADS, threads));
         } catch (IOException e) {
-            throw new IOException("cannot receive HTTP requests at [" + host + ":" + port + "]: " + e, e);
+            throw new IOException("cannot receive HTTP requests at [" + new HostPort(host, port) + "]: " + e, e);
         }
         ControlServer server = new ControlServer(api);
         http.start(
