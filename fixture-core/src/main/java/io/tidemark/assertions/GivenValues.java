@@ -1,7 +1,7 @@
 package io.tidemark.assertions;
 
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.nodes.account.Mismatch;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.Arrays;
 import java.util.Collections;
@@ -31,7 +31,7 @@ record GivenValues(List<String> texts, String tombstone) {
 
     List<String> textsOf(List<ReplicaRecord> records) {
         return records.stream()
-                .map(record -> textOf(RecordText.exactValue(record)))
+                .map(record -> textOf(ReplicaRecords.exactValue(record)))
                 .toList();
     }
 

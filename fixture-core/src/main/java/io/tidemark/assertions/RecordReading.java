@@ -7,12 +7,13 @@ import io.tidemark.broker.text.JsonValue;
 import io.tidemark.clients.KafkaReaders;
 import io.tidemark.internal.clients.PartReader;
 import io.tidemark.internal.content.logged.RootCause;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.modules.RegistryAccess;
 import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.json.JsonForms;
 import io.tidemark.internal.support.json.ObjectReading;
 import io.tidemark.internal.support.names.Supertypes;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.io.CharConversionException;
 import java.io.IOException;
@@ -148,7 +149,7 @@ final class RecordReading<K, V> implements AutoCloseable {
     /** Returns UTF-8 as text, and data with a schema as JSON. */
     static String textOf(ReplicaRecord record, boolean isKey) throws CharConversionException {
         String text = Objects.requireNonNull(isKey ? record.keyText() : record.valueText());
-        if (!text.equals(isKey ? RecordText.exactKey(record) : RecordText.exactValue(record))) {
+        if (!text.equals(isKey ? ReplicaRecords.exactKey(record) : ReplicaRecords.exactValue(record))) {
             throw new CharConversionException("it is not UTF-8 text; byte[].class reads any bytes");
         }
         return text;

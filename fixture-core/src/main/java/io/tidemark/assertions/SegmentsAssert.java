@@ -6,8 +6,8 @@ import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.SegmentState;
 import java.util.ArrayList;
@@ -118,7 +118,8 @@ public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaS
             for (SegmentState segment : seen.all()) {
                 if (!segment.active()) {
                     for (ReplicaRecord record : segment.records()) {
-                        offsets.computeIfAbsent(String.valueOf(RecordText.exactKey(record)), key -> new ArrayList<>())
+                        offsets.computeIfAbsent(
+                                        String.valueOf(ReplicaRecords.exactKey(record)), key -> new ArrayList<>())
                                 .add(record.offset());
                     }
                 }

@@ -12,13 +12,13 @@ import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.KafkaReaders;
 import io.tidemark.clients.RecordDeserializer;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.explain.causes.RecordStories;
 import io.tidemark.internal.modules.ExactClaims;
 import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.internal.observe.quiet.Obstacle.Weight;
 import io.tidemark.internal.support.json.JsonMatching;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -547,9 +547,9 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
 
     private static SortedMap<String, List<String>> byKey(List<ReplicaRecord> records, GivenValues given) {
         SortedMap<String, List<String>> values = new TreeMap<>();
-        records.forEach(
-                record -> values.computeIfAbsent(String.valueOf(RecordText.exactKey(record)), key -> new ArrayList<>())
-                        .add(given.textOf(RecordText.exactValue(record))));
+        records.forEach(record -> values.computeIfAbsent(
+                        String.valueOf(ReplicaRecords.exactKey(record)), key -> new ArrayList<>())
+                .add(given.textOf(ReplicaRecords.exactValue(record))));
         return values;
     }
 
@@ -558,7 +558,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
     }
 
     private static String valueOf(ReplicaRecord record) {
-        return String.valueOf(RecordText.exactValue(record));
+        return String.valueOf(ReplicaRecords.exactValue(record));
     }
 
     /** Checks a claim that one more record can make false. The check returns null if it is met, and the actual value otherwise. */

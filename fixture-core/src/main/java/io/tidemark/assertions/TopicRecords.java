@@ -2,8 +2,8 @@ package io.tidemark.assertions;
 
 import io.tidemark.TopicHandle;
 import io.tidemark.assertions.RecordSelection.Isolation;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.util.ArrayList;
@@ -147,7 +147,7 @@ record TopicRecords(
     TopicRecords withKey(String key) {
         SortedMap<Integer, List<ReplicaRecord>> kept = new TreeMap<>(byPartition);
         kept.replaceAll((partition, records) -> records.stream()
-                .filter(record -> Objects.equals(RecordText.exactKey(record), key))
+                .filter(record -> Objects.equals(ReplicaRecords.exactKey(record), key))
                 .toList());
         return new TopicRecords(name, selection, partitions, kept, count, open, remarks);
     }
@@ -159,7 +159,7 @@ record TopicRecords(
     List<String> keysInSeveralPartitions() {
         SortedMap<String, SortedSet<Integer>> partitionsOf = new TreeMap<>();
         byPartition.forEach((partition, records) -> records.forEach(record -> {
-            String key = RecordText.exactKey(record);
+            String key = ReplicaRecords.exactKey(record);
             if (key != null) {
                 partitionsOf.computeIfAbsent(key, any -> new TreeSet<>()).add(partition);
             }

@@ -1,7 +1,7 @@
 package io.tidemark.assertions;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.ReplicaRecord.Header;
 import java.time.Instant;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.explain.causes.FailedAssertions;
 import io.tidemark.internal.modules.UnusedWaits;
 import io.tidemark.internal.nodes.account.Mismatch;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

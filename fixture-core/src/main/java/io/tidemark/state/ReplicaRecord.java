@@ -1,6 +1,7 @@
 package io.tidemark.state;
 
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.support.text.RecordText;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

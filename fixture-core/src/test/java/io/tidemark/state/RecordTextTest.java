@@ -3,6 +3,8 @@ package io.tidemark.state;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.internal.content.records.ReplicaRecords;
+import io.tidemark.internal.support.text.RecordText;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,7 +18,7 @@ class RecordTextTest {
             ReplicaRecord record = ReplicaRecord.unstored(key, value, List.of());
 
             assertThat(record.toString()).endsWith(" (int) " + number + "=(long) " + number);
-            assertThat(RecordText.printed(RecordText.exactKey(record))).isEqualTo("(int) " + number);
+            assertThat(RecordText.printed(ReplicaRecords.exactKey(record))).isEqualTo("(int) " + number);
         }
     }
 

@@ -6,7 +6,7 @@ import io.tidemark.chaos.internal.numbered.described.Observation;
 import io.tidemark.chaos.internal.numbered.described.Observation.Content;
 import io.tidemark.chaos.internal.numbered.described.OutputFormat;
 import io.tidemark.chaos.internal.numbered.described.Promise;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.history.Anomaly.Kind;
 import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.List;
 
 /**

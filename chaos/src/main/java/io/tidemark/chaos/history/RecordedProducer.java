@@ -2,7 +2,7 @@ package io.tidemark.chaos.history;
 
 import io.tidemark.chaos.history.HistoryRecorder.OpenSend;
 import io.tidemark.chaos.history.HistoryRecorder.OpenTransaction;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.util.Set;

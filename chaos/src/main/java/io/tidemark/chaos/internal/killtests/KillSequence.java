@@ -9,11 +9,11 @@ import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.chaos.internal.engine.result.TrialResult;
 import io.tidemark.chaos.internal.killtests.SameRecords.Content;
 import io.tidemark.chaos.internal.time.SystemTime;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.spi.TestRepeater.Settings;
 import io.tidemark.spi.TestRun;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -95,7 +95,7 @@ public final class KillSequence implements Iterator<TestRun> {
             records.put(
                     topic,
                     all.stream()
-                            .map(one -> new Content(RecordText.exactKey(one), RecordText.exactValue(one)))
+                            .map(one -> new Content(ReplicaRecords.exactKey(one), ReplicaRecords.exactValue(one)))
                             .toList());
         }
         return new SameRecords(records);

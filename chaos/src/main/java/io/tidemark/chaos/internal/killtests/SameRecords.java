@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.killtests;
 
 import io.tidemark.chaos.internal.replay.comparison.Expectation;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

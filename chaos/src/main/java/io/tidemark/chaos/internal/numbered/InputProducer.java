@@ -4,7 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.internal.engine.content.RecordDecoding;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.secrets.KnownSecrets;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -14,7 +14,7 @@ import io.tidemark.chaos.internal.numbered.trials.RunState;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.logged.LoggedError;
 import io.tidemark.internal.support.html.Html;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -17,7 +17,7 @@ import io.tidemark.chaos.internal.numbered.described.Observation.InputFate;
 import io.tidemark.chaos.internal.numbered.described.TopicReader;
 import io.tidemark.chaos.internal.numbered.twins.Model;
 import io.tidemark.chaos.internal.numbered.twins.Rounds;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

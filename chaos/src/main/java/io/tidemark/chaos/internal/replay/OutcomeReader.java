@@ -25,10 +25,10 @@ import io.tidemark.chaos.internal.replay.comparison.UnseenCauses;
 import io.tidemark.chaos.internal.stores.Checkpoint;
 import io.tidemark.chaos.internal.stores.SavedStores;
 import io.tidemark.chaos.internal.time.SystemTime;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.habits.effects.Fields;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -159,7 +159,7 @@ final class OutcomeReader {
         Map<Target, String> unseen = new TreeMap<>();
         List<Outcome.Request> requests = new ArrayList<>();
         Set<String> keys = burst.input().stream()
-                .flatMap(sent -> Stream.ofNullable(RecordText.exactKey(sent.record())))
+                .flatMap(sent -> Stream.ofNullable(ReplicaRecords.exactKey(sent.record())))
                 .collect(Collectors.toSet());
         for (ServiceTraffic.Call call : run.traffic.services().allCallsFrom(firstCall)) {
             requests.addAll(requestsOf(call, keys));
@@ -227,7 +227,7 @@ final class OutcomeReader {
         }
         KnownSecrets.noteRecord(record);
         return new Effect(
-                Objects.toString(RecordText.exactKey(record), ""),
+                Objects.toString(ReplicaRecords.exactKey(record), ""),
                 RecordFields.whole(record),
                 "offset " + record.offset());
     }

@@ -9,7 +9,7 @@ import io.tidemark.chaos.internal.proxy.redis.KeyPattern;
 import io.tidemark.chaos.internal.proxy.redis.RedisDumps;
 import io.tidemark.chaos.internal.proxy.redis.RedisDumps.Value;
 import io.tidemark.chaos.internal.proxy.redis.RedisLogin;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;

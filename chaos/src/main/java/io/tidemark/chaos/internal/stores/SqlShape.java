@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.internal.content.tables.ObjectName;
 import io.tidemark.internal.content.tables.ValueText;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -4,11 +4,12 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.tidemark.broker.record.LogRecord;
 import io.tidemark.broker.record.RecordBatch;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import org.jspecify.annotations.Nullable;
 
-/** Copies records out of the buffers of their batches. */
+/** Copies records out of the buffers of their batches, and reads their keys and values as texts. */
 public final class ReplicaRecords {
     private ReplicaRecords() {}
 
@@ -26,6 +27,16 @@ public final class ReplicaRecords {
                         .map(header -> new ReplicaRecord.Header(header.key(), header.value()))
                         .toList());
         return batch.isTransactional() ? copy.withOutcome(TransactionOutcome.OPEN) : copy;
+    }
+
+    /** Returns the {@linkplain RecordText exact text} of the key, or its JSON if the schema registry decodes it. */
+    public static @Nullable String exactKey(ReplicaRecord record) {
+        return RecordText.exact(record.key(), record.keyText());
+    }
+
+    /** Returns the {@linkplain RecordText exact text} of the value, or its JSON if the schema registry decodes it. */
+    public static @Nullable String exactValue(ReplicaRecord record) {
+        return RecordText.exact(record.value(), record.valueText());
     }
 
     private static byte @Nullable [] bytes(@Nullable ByteBuf buffer) {

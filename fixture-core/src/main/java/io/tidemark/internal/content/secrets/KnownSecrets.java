@@ -5,7 +5,8 @@ import io.tidemark.broker.text.JsonValue;
 import io.tidemark.broker.text.JsonValue.JsonArray;
 import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.broker.text.JsonValue.JsonString;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.content.records.ReplicaRecords;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.io.File;
 import java.text.ParseException;
@@ -88,8 +89,8 @@ public final class KnownSecrets {
     }
 
     public static void noteRecord(ReplicaRecord record) {
-        String key = RecordText.exactKey(record);
-        String value = RecordText.exactValue(record);
+        String key = ReplicaRecords.exactKey(record);
+        String value = ReplicaRecords.exactValue(record);
         noteContent("key", key);
         noteContent("value", value);
         if (key != null && value != null && value.length() >= SecretValues.SHORTEST && NamedValues.namesSecret(key)) {

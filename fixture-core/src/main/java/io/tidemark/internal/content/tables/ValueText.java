@@ -2,7 +2,7 @@ package io.tidemark.internal.content.tables;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;

@@ -2,8 +2,8 @@ package io.tidemark.internal.explain.causes;
 
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.support.html.Html;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaHistory;
 import io.tidemark.state.ReplicaRecord;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.tidemark.internal.explain.causes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.internal.content.logged.RootCause;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.ReplicaRecord.Header;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.tidemark.internal.explain.causes.Links.Closeness;
 import io.tidemark.internal.explain.causes.Symptom.Kind;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.observe.inspection.SubscribedGroup;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

@@ -1,5 +1,6 @@
 package io.tidemark.internal.explain.causes;
 
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.explain.causes.Cause.Concern;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.ClientProfile;
@@ -8,7 +9,6 @@ import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.internal.support.names.FixtureClients;
 import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.Collections;
 import java.util.Comparator;
@@ -213,7 +213,7 @@ final class Links {
         Set<String> values = failure.symptom.values();
         return !values.isEmpty()
                 && records.stream()
-                        .map(RecordText::exactValue)
+                        .map(ReplicaRecords::exactValue)
                         .anyMatch(value -> value != null && values.contains(value));
     }
 

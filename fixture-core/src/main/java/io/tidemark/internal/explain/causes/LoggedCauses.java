@@ -2,9 +2,9 @@ package io.tidemark.internal.explain.causes;
 
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.content.logged.LoggedError;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.When;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -230,7 +230,7 @@ final class LoggedCauses {
     private boolean isQuoted(Delivery sent, LoggedError error) {
         return facts.valid(sent.partition(), sent.fromOffset(), sent.endOffset()).stream()
                 .limit(Diagnosis.MOST_EXAMINED)
-                .map(RecordText::exactValue)
+                .map(ReplicaRecords::exactValue)
                 .anyMatch(value -> value != null && Symptom.timesIn(error.quote(), value) > 0);
     }
 }

@@ -1,7 +1,7 @@
 package io.tidemark.internal.explain.causes;
 
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.nio.ByteBuffer;
@@ -48,7 +48,7 @@ final class MissingOutput {
     private record Input(String partition, ReplicaRecord record) {
         @Override
         public String toString() {
-            String key = RecordText.exactKey(record);
+            String key = ReplicaRecords.exactKey(record);
             return partition + " offset " + record.offset() + (key == null ? "" : " (key " + Words.shown(key) + ")");
         }
     }
@@ -139,8 +139,8 @@ final class MissingOutput {
                 || symptom.counts().filter(both -> both.actual() == count).isPresent()
                 || lost.stream()
                         .limit(Diagnosis.MOST_EXAMINED)
-                        .flatMap(input ->
-                                Stream.of(RecordText.exactKey(input.record()), RecordText.exactValue(input.record())))
+                        .flatMap(input -> Stream.of(
+                                ReplicaRecords.exactKey(input.record()), ReplicaRecords.exactValue(input.record())))
                         .anyMatch(text -> text != null && symptom.names(text));
     }
 

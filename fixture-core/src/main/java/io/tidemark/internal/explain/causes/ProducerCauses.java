@@ -4,10 +4,10 @@ import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -100,7 +100,7 @@ final class ProducerCauses {
     }
 
     private static String valueOf(ReplicaRecord record) {
-        return String.valueOf(RecordText.exactValue(record));
+        return String.valueOf(ReplicaRecords.exactValue(record));
     }
 
     /** A record with its place. */
@@ -281,7 +281,8 @@ final class ProducerCauses {
                         .filter(first -> !first.equals(log.partition()))
                         .map(first -> Cause.hint(
                                         facts.writtenAt(log.partition(), record),
-                                        "Records of the key " + Words.shown(String.valueOf(RecordText.exactKey(record)))
+                                        "Records of the key "
+                                                + Words.shown(String.valueOf(ReplicaRecords.exactKey(record)))
                                                 + " are in " + first + " and in " + log.partition() + ANY_ORDER)
                                 .in(log.state().topic())))
                 .limit(1));

@@ -4,12 +4,12 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.TopicHandle;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.explain.causes.ProducerCauses.Copy;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ public final class RecordStories {
     private Optional<String> ofMissing(String value) {
         Optional<Write> last = account.writes().stream()
                 .filter(write ->
-                        write.records().stream().anyMatch(record -> value.equals(RecordText.exactValue(record))))
+                        write.records().stream().anyMatch(record -> value.equals(ReplicaRecords.exactValue(record))))
                 .reduce((earlier, later) -> isHere(earlier) && !isHere(later) ? earlier : later);
         if (last.filter(this::isHere).isPresent()) {
             return fateOf(last.get(), factsOf(List.of(last.get())))
@@ -174,7 +174,7 @@ public final class RecordStories {
                 .limit(Diagnosis.MOST_EXAMINED)
                 .forEach(value -> copies.put(value, new ArrayList<>()));
         records.forEach((partition, all) ->
-                all.forEach(record -> Optional.ofNullable(copies.get(String.valueOf(RecordText.exactValue(record))))
+                all.forEach(record -> Optional.ofNullable(copies.get(String.valueOf(ReplicaRecords.exactValue(record))))
                         .ifPresent(same -> same.add(new Copy(new TopicPartition(topic.name(), partition), record)))));
         return copies.values().stream()
                 .filter(same -> same.size() > 1)

@@ -1,13 +1,13 @@
 package io.tidemark.internal.explain.causes;
 
 import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.Commit;
 import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.Seek;
 import io.tidemark.internal.nodes.account.Seek.Origin;
 import io.tidemark.internal.nodes.account.When;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.util.Collection;
@@ -197,7 +197,7 @@ final class SurplusCauses {
     }
 
     private boolean isNamed(ReplicaRecord record) {
-        return failure.symptom.names(String.valueOf(RecordText.exactValue(record)));
+        return failure.symptom.names(String.valueOf(ReplicaRecords.exactValue(record)));
     }
 
     /** Finds a failure that has counted each record once for each group. */

@@ -1,7 +1,7 @@
 package io.tidemark.internal.explain.causes;
 
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.nodes.account.Mismatch;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.List;
 import java.util.Objects;
@@ -102,7 +102,7 @@ public record Symptom(
 
     /** Returns true if the failure shows the value of this record. */
     boolean quotes(ReplicaRecord record) {
-        String value = RecordText.exactValue(record);
+        String value = ReplicaRecords.exactValue(record);
         return value != null && (values.isEmpty() ? names(value) : values.contains(value));
     }
 

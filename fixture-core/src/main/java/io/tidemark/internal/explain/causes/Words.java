@@ -1,10 +1,11 @@
 package io.tidemark.internal.explain.causes;
 
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.internal.support.html.Html;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -19,8 +20,8 @@ final class Words {
 
     /** Names a record by its key, and by its value if that is all it has or is short. Values that hold configs are longer. */
     static String of(ReplicaRecord record) {
-        String key = RecordText.exactKey(record);
-        String value = String.valueOf(RecordText.exactValue(record));
+        String key = ReplicaRecords.exactKey(record);
+        String value = String.valueOf(ReplicaRecords.exactValue(record));
         if (key == null) {
             return shown(value);
         }

@@ -3,11 +3,12 @@ package io.tidemark.internal.explain.livepage;
 import io.tidemark.PartitionHandle;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.internal.content.files.ReplicaFiles;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.internal.support.html.HtmlTable;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.util.HashMap;
@@ -89,8 +90,8 @@ final class RecordsView {
                     .append(
                             record == null
                                     ? ""
-                                    : Html.escaped(shown(RecordText.exactKey(record), LONGEST_CELL)) + "<br>"
-                                            + Html.escaped(shown(RecordText.exactValue(record), LONGEST_CELL)))
+                                    : Html.escaped(shown(ReplicaRecords.exactKey(record), LONGEST_CELL)) + "<br>"
+                                            + Html.escaped(shown(ReplicaRecords.exactValue(record), LONGEST_CELL)))
                     .append("</li>");
         }
         return html + "</ul>";
@@ -101,8 +102,8 @@ final class RecordsView {
         for (ReplicaRecord record : records) {
             table.row("")
                     .values(record.offset(), record.leaderEpoch())
-                    .text(shown(RecordText.exactKey(record), LONGEST_TEXT))
-                    .text(shown(RecordText.exactValue(record), LONGEST_TEXT)
+                    .text(shown(ReplicaRecords.exactKey(record), LONGEST_TEXT))
+                    .text(shown(ReplicaRecords.exactValue(record), LONGEST_TEXT)
                             + record.decodingProblem()
                                     .map(problem -> " (" + problem + ")")
                                     .orElse(""))

@@ -2,6 +2,7 @@ package io.tidemark.internal.habits.effects;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.habits.effects.Judgement.Finding;
 import io.tidemark.internal.habits.effects.Judgement.Kind;
 import io.tidemark.internal.nodes.account.Account;
@@ -9,10 +10,10 @@ import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.internal.support.html.Html;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.settings.Habit;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
 import java.util.Collections;
@@ -139,7 +140,7 @@ final class Comparison {
     }
 
     private void report(ReplicaRecord record, Change change, String doubt) {
-        String key = RecordText.exactKey(record);
+        String key = ReplicaRecords.exactKey(record);
         String what = "delivery of " + delivery.partition() + " offset " + record.offset()
                 + (key != null && !key.isEmpty()
                         ? " (key " + Html.shortened(RecordText.printed(key), LONGEST_KEY) + ")"

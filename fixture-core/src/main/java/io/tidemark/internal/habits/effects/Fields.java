@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.content.tables.ValueText;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.net.URLDecoder;
 import java.util.ArrayList;
 import java.util.List;

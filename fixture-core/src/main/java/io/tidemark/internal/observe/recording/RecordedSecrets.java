@@ -9,7 +9,7 @@ import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.observe.timeline.GroupTimeline;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.io.IOException;
 import java.nio.file.Path;

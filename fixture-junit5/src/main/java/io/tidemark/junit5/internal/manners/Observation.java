@@ -3,7 +3,7 @@ package io.tidemark.junit5.internal.manners;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.habits.effects.Judgement;
 import io.tidemark.internal.habits.effects.Judgement.Kind;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.function.BiConsumer;
 
 /**

@@ -2,7 +2,7 @@ package io.tidemark.chaos.internal.engine.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;

@@ -6,7 +6,7 @@ import io.tidemark.broker.text.JsonValue.JsonArray;
 import io.tidemark.broker.text.JsonValue.JsonLiteral;
 import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.broker.text.JsonValue.JsonString;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.engine.content;
 
 import io.tidemark.internal.support.protobuf.ProtobufField;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.tidemark.ClusterService;
 import io.tidemark.broker.text.JsonValue;
 import io.tidemark.broker.text.JsonValue.JsonString;
 import io.tidemark.chaos.internal.engine.result.Question;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.List;
 import java.util.Map;

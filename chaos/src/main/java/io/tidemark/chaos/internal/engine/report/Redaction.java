@@ -9,7 +9,7 @@ import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.chaos.internal.engine.result.TrialResult;
 import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;

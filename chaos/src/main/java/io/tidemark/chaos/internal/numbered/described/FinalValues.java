@@ -3,7 +3,7 @@ package io.tidemark.chaos.internal.numbered.described;
 import io.tidemark.chaos.internal.numbered.described.Observation.Input;
 import io.tidemark.chaos.internal.numbered.described.Observation.InputFate;
 import io.tidemark.chaos.internal.numbered.described.Observation.Output;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.numbered.described;
 
 import io.tidemark.chaos.internal.numbered.described.Observation.Content;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.List;

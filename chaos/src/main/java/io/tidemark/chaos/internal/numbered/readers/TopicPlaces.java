@@ -8,8 +8,9 @@ import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.content.records.ReplicaRecords;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -109,7 +110,7 @@ final class TopicPlaces {
                         record.key() == null
                                 ? ""
                                 : RecordFields.numberIn(record.key())
-                                        .orElse(RecordText.shown(RecordText.exactKey(record))),
+                                        .orElse(RecordText.shown(ReplicaRecords.exactKey(record))),
                         decoding.fieldsOfOutput(partition.topic(), record),
                         partition.name() + " offset " + record.offset()));
                 end = record.offset() + 1;

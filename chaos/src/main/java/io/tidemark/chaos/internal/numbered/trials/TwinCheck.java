@@ -25,7 +25,7 @@ import io.tidemark.chaos.internal.numbered.twins.Model;
 import io.tidemark.chaos.internal.numbered.twins.Preconditions;
 import io.tidemark.chaos.internal.numbered.twins.SideBySide;
 import io.tidemark.chaos.internal.numbered.twins.Snapshot;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

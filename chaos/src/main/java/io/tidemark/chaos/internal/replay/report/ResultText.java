@@ -3,7 +3,7 @@ package io.tidemark.chaos.internal.replay.report;
 import io.tidemark.chaos.internal.engine.report.ConsoleLines;
 import io.tidemark.chaos.internal.replay.comparison.Guarantee;
 import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.state.RecordText;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;

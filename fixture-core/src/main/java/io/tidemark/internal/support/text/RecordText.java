@@ -1,6 +1,5 @@
-package io.tidemark.state;
+package io.tidemark.internal.support.text;
 
-import io.tidemark.broker.types.ApiStatus;
 import java.io.ByteArrayOutputStream;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
@@ -21,26 +20,11 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Verdicts compare shown texts, so these keep control characters. What people read is {@link #printed} or {@link #legible}.
- *
- * @hidden
  */
-@ApiStatus.Internal
-@org.jetbrains.annotations.ApiStatus.Internal
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class RecordText {
     private static final int FIRST_BYTE = Character.MIN_LOW_SURROGATE;
 
     private RecordText() {}
-
-    /** Returns the exact text of the key, or its JSON if the schema registry decodes it. */
-    public static @Nullable String exactKey(ReplicaRecord record) {
-        return exact(record.key(), record.keyText());
-    }
-
-    /** Returns the exact text of the value, or its JSON if the schema registry decodes it. */
-    public static @Nullable String exactValue(ReplicaRecord record) {
-        return exact(record.value(), record.valueText());
-    }
 
     /** Returns the text that was decoded from bytes, or the exact one if they were read as UTF-8 with a loss. */
     public static @Nullable String exact(byte @Nullable [] bytes, @Nullable String decoded) {

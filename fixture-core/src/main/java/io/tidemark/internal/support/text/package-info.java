@@ -1,0 +1,6 @@
+/** Internal: turns keys and values into text without losing bytes. */
+@NullMarked
+@org.jetbrains.annotations.ApiStatus.Internal
+package io.tidemark.internal.support.text;
+
+import org.jspecify.annotations.NullMarked;
