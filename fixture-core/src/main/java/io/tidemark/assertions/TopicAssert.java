@@ -397,8 +397,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      *   <li>Every connected consumer counts, except an injected one that the test's thread polls. If the test reads the input with a
      *       consumer of its own, close that before the assertion.
      *   <li>A consumer with paused partitions polls without fetching, so the assertion waits for the whole timeout, and then passes.
-     *       It also passes then if a consumer in another JVM hangs, because its requests look the same. A paused consumer on a virtual
-     *       thread is seen only if its polls last at most five seconds.
+     *       It fails if those polls cannot be seen, because the requests of a consumer that hangs look the same. That is so in another
+     *       JVM, and on a virtual thread whose polls last more than five seconds. Use {@link #throughout} there.
      * </ul>
      *
      * <p>After that poll, it waits for the records that the application's producers in this JVM hold, for example because of

@@ -66,9 +66,9 @@ class TestTiersTest {
     }
 
     @Test
-    void programsOfEarlierReleasesRunInTheGate() {
+    void storedDataIsOpenedInTheGate() {
         assertThat(sources)
-                .filteredOn(source -> source.name().startsWith("Released"))
+                .filteredOn(source -> source.name().startsWith("Stored"))
                 .isNotEmpty()
                 .allSatisfy(source -> assertThat(matches(TAG, source.text())).isSubsetOf("slow", "stores"));
     }

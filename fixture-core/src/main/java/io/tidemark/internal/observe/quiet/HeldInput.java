@@ -17,17 +17,20 @@ public record HeldInput(Delivery delivery, Duration fetchMaxWait, OptionalLong p
     }
 
     /**
-     * Returns true if the consumer may have been polling unseen since a moment. With paused partitions, a poll sends no fetch.
+     * Returns true if the consumer may be in one poll of this JVM since a moment. With paused partitions, a poll sends no fetch.
      * It takes the stacks of all threads.
      */
     public boolean mayBePollingSince(long nanos) {
-        return !isAcquired && (polledAfterNanos.isEmpty() || PollingThreads.isAnyInPollSince(nanos));
+        return !isAcquired && PollingThreads.isAnyInPollSince(nanos);
     }
 
     public String text() {
         return "consumer " + delivery.clientId()
                 + (delivery.groupId().isEmpty() ? "" : " of group " + delivery.groupId())
                 + " has fetched " + delivery.partition() + " from offset " + delivery.fromOffset()
-                + ", and has not polled again";
+                + (isAcquired || polledAfterNanos.isPresent()
+                        ? ", and has not polled again"
+                        : ", and has not fetched again. Its polls cannot be seen from this JVM, so it may hang or may have"
+                                + " paused its partitions. For a paused consumer, use throughout(...) instead of eventually()");
     }
 }

@@ -148,7 +148,16 @@ class HeldInputIT {
         assertPassesWhilePolling(billing, bills(SHORT));
     }
 
-    /** Without a reporter, a consumer shows no more of its polls than one in another JVM. */
+    /** Without a reporter, a consumer that is in no poll looks like one in another JVM. */
+    @Tag("slow")
+    @Test
+    void consumerWhosePollsCannotBeSeenIsNoPass() {
+        shop.write("orders");
+        shop.receive("orders", "billing", "metric.reporters=");
+
+        assertThatThrownBy(() -> bills(SHORT).hasNoRecords()).hasMessageContaining("cannot be seen from this JVM");
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"org.apache.kafka.common.metrics.JmxReporter", ""})
