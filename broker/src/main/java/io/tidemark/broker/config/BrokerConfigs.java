@@ -42,15 +42,12 @@ public final class BrokerConfigs {
     public static final String DEFAULT_REPLICATION_FACTOR = "default.replication.factor";
     public static final String MIN_INSYNC_REPLICAS = "min.insync.replicas";
     public static final String UNCLEAN_LEADER_ELECTION_ENABLE = "unclean.leader.election.enable";
-    public static final String MESSAGE_MAX_BYTES = "message.max.bytes";
     public static final String BROKER_HEARTBEAT_INTERVAL_MS = "broker.heartbeat.interval.ms";
     public static final String BROKER_SESSION_TIMEOUT_MS = "broker.session.timeout.ms";
     public static final String CONTROLLED_SHUTDOWN_ENABLE = "controlled.shutdown.enable";
-    public static final String INITIAL_BROKER_REGISTRATION_TIMEOUT_MS = "initial.broker.registration.timeout.ms";
     public static final String AUTO_LEADER_REBALANCE_ENABLE = "auto.leader.rebalance.enable";
     public static final String LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS = "leader.imbalance.check.interval.seconds";
     public static final String UNCLEAN_LEADER_ELECTION_INTERVAL_MS = "unclean.leader.election.interval.ms";
-    public static final String CONTROLLER_QUORUM_APPEND_LINGER_MS = "controller.quorum.append.linger.ms";
     public static final String CONTROLLER_QUORUM_ELECTION_BACKOFF_MAX_MS = "controller.quorum.election.backoff.max.ms";
     public static final String CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS = "controller.quorum.election.timeout.ms";
     public static final String CONTROLLER_QUORUM_FETCH_TIMEOUT_MS = "controller.quorum.fetch.timeout.ms";
@@ -62,7 +59,6 @@ public final class BrokerConfigs {
     public static final String CONTROLLER_QUORUM_EARLY_ELECTION_ENABLE =
             "tidemark.controller.quorum.early.election.enable";
     public static final String CONTROLLER_QUORUM_RETRY_BACKOFF_MS = "controller.quorum.retry.backoff.ms";
-    public static final String CONTROLLER_SOCKET_TIMEOUT_MS = "controller.socket.timeout.ms";
     public static final String UNSTABLE_FEATURE_VERSIONS_ENABLE = "unstable.feature.versions.enable";
     public static final String INTERNAL_METADATA_DELETE_DELAY_MILLIS = "internal.metadata.delete.delay.millis";
     public static final String INTERNAL_METADATA_LOG_SEGMENT_BYTES = "internal.metadata.log.segment.bytes";
@@ -75,38 +71,10 @@ public final class BrokerConfigs {
             "metadata.log.max.record.bytes.between.snapshots";
     public static final String METADATA_LOG_MAX_SNAPSHOT_INTERVAL_MS = "metadata.log.max.snapshot.interval.ms";
     public static final String LOG_SEGMENT_BYTES = "log.segment.bytes";
-    public static final String LOG_ROLL_MS = "log.roll.ms";
-    public static final String LOG_ROLL_HOURS = "log.roll.hours";
-    public static final String LOG_ROLL_JITTER_MS = "log.roll.jitter.ms";
-    public static final String LOG_ROLL_JITTER_HOURS = "log.roll.jitter.hours";
     public static final String LOG_RETENTION_MS = "log.retention.ms";
-    public static final String LOG_RETENTION_MINUTES = "log.retention.minutes";
-    public static final String LOG_RETENTION_HOURS = "log.retention.hours";
-    public static final String LOG_RETENTION_BYTES = "log.retention.bytes";
-    public static final String LOG_RETENTION_CHECK_INTERVAL_MS = "log.retention.check.interval.ms";
-    public static final String LOG_SEGMENT_DELETE_DELAY_MS = "log.segment.delete.delay.ms";
-    public static final String LOG_INDEX_SIZE_MAX_BYTES = "log.index.size.max.bytes";
-    public static final String LOG_INDEX_INTERVAL_BYTES = "log.index.interval.bytes";
-    public static final String LOG_FLUSH_INTERVAL_MESSAGES = "log.flush.interval.messages";
-    public static final String LOG_FLUSH_INTERVAL_MS = "log.flush.interval.ms";
-    public static final String LOG_FLUSH_OFFSET_CHECKPOINT_INTERVAL_MS = "log.flush.offset.checkpoint.interval.ms";
-    public static final String LOG_FLUSH_START_OFFSET_CHECKPOINT_INTERVAL_MS =
-            "log.flush.start.offset.checkpoint.interval.ms";
-    public static final String LOG_FLUSH_SCHEDULER_INTERVAL_MS = "log.flush.scheduler.interval.ms";
-    public static final String LOG_INITIAL_TASK_DELAY_MS = "log.initial.task.delay.ms";
-    public static final String LOG_MESSAGE_TIMESTAMP_TYPE = "log.message.timestamp.type";
-    public static final String LOG_CLEANER_ENABLE = "log.cleaner.enable";
-    public static final String LOG_CLEANUP_POLICY = "log.cleanup.policy";
     public static final String REPLICA_LAG_TIME_MAX_MS = "replica.lag.time.max.ms";
-    public static final String REPLICA_FETCH_MIN_BYTES = "replica.fetch.min.bytes";
-    public static final String REPLICA_FETCH_MAX_BYTES = "replica.fetch.max.bytes";
     public static final String REPLICA_FETCH_WAIT_MAX_MS = "replica.fetch.wait.max.ms";
-    public static final String REPLICA_FETCH_RESPONSE_MAX_BYTES = "replica.fetch.response.max.bytes";
-    public static final String REPLICA_FETCH_BACKOFF_MS = "replica.fetch.backoff.ms";
     public static final String REPLICA_SOCKET_TIMEOUT_MS = "replica.socket.timeout.ms";
-    public static final String REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS =
-            "replica.high.watermark.checkpoint.interval.ms";
-    public static final String NUM_REPLICA_FETCHERS = "num.replica.fetchers";
     public static final String FETCH_MAX_BYTES = "fetch.max.bytes";
     public static final String TELEMETRY_MAX_BYTES = "telemetry.max.bytes";
     public static final String MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS = "max.incremental.fetch.session.cache.slots";
@@ -143,7 +111,6 @@ public final class BrokerConfigs {
     public static final String OFFSETS_COMMIT_TIMEOUT_MS = "offsets.commit.timeout.ms";
     public static final String OFFSETS_LOAD_BUFFER_SIZE = "offsets.load.buffer.size";
     public static final String PRODUCER_ID_EXPIRATION_MS = "producer.id.expiration.ms";
-    public static final String PRODUCER_ID_EXPIRATION_CHECK_INTERVAL_MS = "producer.id.expiration.check.interval.ms";
     public static final String TRANSACTION_STATE_LOG_NUM_PARTITIONS = "transaction.state.log.num.partitions";
     public static final String TRANSACTION_STATE_LOG_REPLICATION_FACTOR = "transaction.state.log.replication.factor";
     public static final String TRANSACTION_STATE_LOG_MIN_ISR = "transaction.state.log.min.isr";
@@ -171,7 +138,6 @@ public final class BrokerConfigs {
     public static final String QUEUED_MAX_REQUEST_BYTES = "queued.max.request.bytes";
     public static final String REQUEST_TIMEOUT_MS = "request.timeout.ms";
     public static final String CONTROLLER_QUOTA_WINDOW_NUM = "controller.quota.window.num";
-    public static final String CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS = "controller.quota.window.size.seconds";
     public static final String MAX_CONNECTION_CREATION_RATE = "max.connection.creation.rate";
     public static final String QUOTA_WINDOW_NUM = "quota.window.num";
     public static final String QUOTA_WINDOW_SIZE_SECONDS = "quota.window.size.seconds";

@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * PartReader ofValues = (topic, record, bytes) -> bytes.length;
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public interface PartReader extends AutoCloseable {
     /** @param bytes the key or the value of the record */
     @Nullable

@@ -21,7 +21,6 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerTokenCallback;
  * settings.put("sasl.login.callback.handler.class", UnsecuredTokens.class);
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class UnsecuredTokens implements AuthenticateCallbackHandler {
     private static final String HANDLER = "sasl.login.callback.handler.class";
     private static final String SUBJECT = "unsecuredLoginStringClaim_sub";

@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
  * ExactClaims.of(cluster).listen(checkAgain -> claims.add(checkAgain));
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ExactClaims {
     private volatile @Nullable Consumer<Runnable> listener;
 

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * Map<String, String> config = RegistryAccess.of(cluster).registry().map(Registry::readerConfig).orElse(Map.of());
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class RegistryAccess {
     private volatile @Nullable Registry registry;
 

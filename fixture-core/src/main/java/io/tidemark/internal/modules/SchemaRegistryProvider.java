@@ -13,7 +13,6 @@ import java.util.ServiceLoader;
  * builder.service(SchemaRegistryProvider.find().spec(List.of(annotation.schemas())));
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public interface SchemaRegistryProvider {
     /** The name of the registry's class, to recognize a parameter without loading the module. */
     String SERVICE_CLASS = "io.tidemark.registry.SchemaRegistry";

@@ -21,7 +21,6 @@ import javax.sql.DataSource;
  * }
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public interface TestReplayer extends AutoCloseable {
     /** Begins to record. It fails for nothing but an error of the JVM: the reason why a test is not replayed comes later. */
     Recording record(Test test);

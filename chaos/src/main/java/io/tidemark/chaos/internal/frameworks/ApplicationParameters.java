@@ -16,7 +16,6 @@ import io.tidemark.spi.ParameterProvider;
  * }
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ApplicationParameters implements ParameterProvider {
     @Override
     public boolean supports(InjectionPoint point) {

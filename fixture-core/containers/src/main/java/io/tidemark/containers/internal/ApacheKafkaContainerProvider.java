@@ -11,7 +11,6 @@ import io.tidemark.internal.nodes.backends.BackendProvider;
  * Cluster cluster = Cluster.builder().brokers(3).backend(BackendType.APACHE_KAFKA_CONTAINERS).start();
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ApacheKafkaContainerProvider implements BackendProvider {
     @Override
     public String id() {

@@ -14,7 +14,6 @@ import org.testcontainers.containers.GenericContainer;
  * Cluster cluster = Cluster.builder().brokers(3).backend(BackendType.CONTAINERS).start();
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ContainerBackendProvider implements BackendProvider {
     @Override
     public String id() {

@@ -17,7 +17,6 @@ import java.util.List;
  * @KafkaCluster(schemaRegistry = true)
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class DeclaredRegistry implements SchemaRegistryProvider {
     @Override
     public RegistrySpec spec(List<Schema> schemas) {

@@ -13,7 +13,6 @@ import java.util.Set;
  *         cluster.clients().consumer(String.class, String.class, Map.of("group.protocol", "consumer"));
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ConsumerProtocol {
     public static final String SETTING = "group.protocol";
     public static final String VALUE = "consumer";

@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
  * String address = cluster.bootstrapServers(ListenerNames.DEFAULT);
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ListenerNames {
     /** The listener for clients without security, and for the other brokers unless these have one of their own. */
     public static final String DEFAULT = "PLAINTEXT";

@@ -20,7 +20,6 @@ import java.util.List;
  * @param type the type of the resources
  * @param name the name of the resource; a prefix if it ends with {@code *}; {@code *} for all resources of the type
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public record AclSpec(
         String user, Permission permission, List<AclOperation> operations, ResourceType type, String name) {
     public AclSpec {

@@ -25,7 +25,6 @@ import java.util.regex.Pattern;
  * CertificateAuthority.Identity broker = authority.issue("broker-1", List.of("localhost", "127.0.0.1"));
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class CertificateAuthority {
     private static final byte[] ECDSA_WITH_SHA_256 = Der.sequence(Der.id("1.2.840.10045.4.3.2"));
     private static final String COMMON_NAME = "2.5.4.3";

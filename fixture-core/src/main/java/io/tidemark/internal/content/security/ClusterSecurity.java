@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * Map<String, String> settings = security.clientConfig("billing");
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ClusterSecurity implements AutoCloseable {
     private static final String MODULES = "org.apache.kafka.common.security.";
     private static final String TOKEN_CLASSES = MODULES + "oauthbearer.OAuthBearer";

@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
  *
  * @param users the password of each user, in the order of their declaration
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public record SecuritySpec(Security security, Map<String, String> users) {
     /** The user of clients if a test declares none. */
     private static final String DEFAULT_USER = "test";

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * String certificate = ServedCertificate.at("127.0.0.1:9093");
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ServedCertificate {
     private static final int TIMEOUT_MS = 10_000;
 

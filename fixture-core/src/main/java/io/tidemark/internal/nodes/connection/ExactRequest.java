@@ -20,7 +20,6 @@ import org.jspecify.annotations.Nullable;
  * RequestAnswer answer = ExactRequest.of(request, null).send(2, "localhost:9092", 10_000);
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ExactRequest {
     /** The {@code client.id} of these requests. Request faults can be limited to it. */
     public static final String CLIENT_ID = "exact-request";

@@ -32,7 +32,6 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class NodeConnection implements Closeable {
     /** Larger than any answer. Bytes of another protocol would be read as a larger size. */
     private static final int MOST_ANSWER_BYTES = 256 * 1024 * 1024;

@@ -12,7 +12,6 @@ package io.tidemark.internal.nodes.faults;
  * registry.newRule(id -> {}, listener, () -> mistake -> {}, 42);
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public interface FaultListener {
     /**
      * Called when a fault was declared or healed.

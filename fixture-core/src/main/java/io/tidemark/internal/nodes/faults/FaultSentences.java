@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
  * String sentence = FaultSentences.beginning("cuts node 1 off");
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class FaultSentences {
     private FaultSentences() {}
 

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * closing.rethrow("clean up");
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class Closing {
     private @Nullable Throwable failure;
 

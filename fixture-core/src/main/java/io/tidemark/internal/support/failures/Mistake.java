@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * @param text says what is wrong, and what to do
  * @param cause the exception of the test's own code, if there is one
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public record Mistake(String subject, String text, @Nullable Throwable cause) {
     public Mistake(String subject, String text) {
         this(subject, text, null);

@@ -13,7 +13,6 @@ import org.springframework.test.context.support.DependencyInjectionTestExecution
  * public void stop() { executor.shutdown(); } // this bean cannot start again, and needs no @DirtiesContext
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class BrokenContextListener implements TestExecutionListener, Ordered {
     /** Spring's own listener for {@code @DirtiesContext} before a test has it. It comes before the injection, and after the clean-up. */
     private static final int ORDER = 1_500;

@@ -22,7 +22,6 @@ import org.springframework.test.context.TestContextAnnotationUtils;
  * }</pre>
  */
 @Order(Ordered.HIGHEST_PRECEDENCE)
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class ClusterContextCustomizerFactory implements ContextCustomizerFactory {
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(

@@ -19,7 +19,6 @@ import org.springframework.test.context.TestExecutionListener;
  * }
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class HealingListener implements TestExecutionListener, Ordered {
     /**
      * Returns the lowest precedence: Spring calls {@code afterTestClass} in reverse order, so this listener is first.

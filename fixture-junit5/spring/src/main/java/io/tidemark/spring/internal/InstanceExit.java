@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * InstanceExit.exit(1); // in place of System.exit(1)
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class InstanceExit {
     private static final ThreadLocal<InstanceExit> OF_THREAD = new InheritableThreadLocal<>();
     private static final Set<InstanceExit> RUNNING = ConcurrentHashMap.newKeySet();

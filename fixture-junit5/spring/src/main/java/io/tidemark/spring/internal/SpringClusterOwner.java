@@ -22,7 +22,6 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
  * void billsAreWritten(Cluster cluster, Chaos chaos) {} // both refer to the application's cluster
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class SpringClusterOwner implements ClusterOwner {
     @Override
     public boolean owns(Class<?> testClass) {

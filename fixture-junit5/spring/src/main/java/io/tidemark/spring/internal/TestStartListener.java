@@ -17,7 +17,6 @@ import org.springframework.test.context.TestExecutionListener;
  * assertThat(cluster.topic("bills")).sinceTestBegan().hasNoRecords(); // also with a cached context
  * }</pre>
  */
-@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class TestStartListener implements TestExecutionListener, Ordered {
     private static final String BEGUN = TestStartListener.class.getName();
     private static final String OF_JUNIT_5 = "org.junit.platform.commons.annotation.Testable";
