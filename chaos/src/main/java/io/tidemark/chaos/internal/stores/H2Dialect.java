@@ -193,6 +193,13 @@ final class H2Dialect implements SqlDialect {
     }
 
     @Override
+    public List<LockWait> lockWaits(SqlSession session) throws SQLException {
+        return LockWait.of(
+                session.query(
+                        "SELECT EXECUTING_STATEMENT FROM INFORMATION_SCHEMA.SESSIONS WHERE BLOCKER_ID IS NOT NULL AND RAND() >= 0"));
+    }
+
+    @Override
     public String writeMark() {
         return "SELECT SUM(LAST_MODIFICATION), RAND() * 0 FROM INFORMATION_SCHEMA.TABLES T WHERE " + OF_USER;
     }

@@ -193,6 +193,18 @@ final class MySqlDialect implements SqlDialect {
                 WHERE K.REFERENCED_TABLE_NAME IS NOT NULL AND K.TABLE_SCHEMA""" + OF_USERS;
     }
 
+    /** The tables of InnoDB's locks need a right, and come from a cache. So it takes each running write while any session waits. */
+    @Override
+    public List<LockWait> lockWaits(SqlSession session) throws SQLException {
+        if (session.query("SHOW GLOBAL STATUS LIKE 'Innodb_row_lock_current_waits'").stream()
+                .allMatch(row -> row.get(1).equals("0"))) {
+            return List.of();
+        }
+        return LockWait.of(session.query("""
+                SELECT INFO FROM information_schema.PROCESSLIST WHERE DB = DATABASE() AND ID <> CONNECTION_ID()
+                  AND CONCAT(' ', LOWER(INFO), ' ') REGEXP '[^a-z_](insert|update|delete|replace)[[:space:]]'"""));
+    }
+
     @Override
     public String writeMark() {
         return "SHOW GLOBAL STATUS WHERE Variable_name IN ('Com_insert', 'Com_insert_select', 'Com_update', 'Com_update_multi',"

@@ -9,11 +9,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
  * Finds rows that somebody else has written. The proxy knows when a store works on a write of the application, so a change at any
- * other time comes from another session. Thread-safe.
+ * other time comes from another session. So may a change for which another session has waited ({@link LockWait}). Thread-safe.
  */
 final class OtherSessions {
     private final Watch watch;
@@ -23,6 +24,9 @@ final class OtherSessions {
 
     /** By the addresses of the rows. */
     private final Map<List<String>, OtherRow> written = new ConcurrentHashMap<>();
+
+    /** The other sessions that waited for a lock when the running writes began. If there are any, the watch runs during those writes. */
+    private List<LockWait> waiting = List.of();
 
     /** Tells what has changed in a store between two moments. */
     interface Watch {
@@ -38,8 +42,19 @@ final class OtherSessions {
     }
 
     /** Called before the store gets a write of the application. Returns what to call at its response. */
-    synchronized Runnable onWrite() {
+    Runnable onWrite() {
+        return onWrite(List::of);
+    }
+
+    /** @param lockWaits returns the sessions that wait for a lock, unless all of them may be readers of the application */
+    synchronized Runnable onWrite(Supplier<List<LockWait>> lockWaits) {
         catchUp();
+        if (runningWrites.isEmpty()) {
+            waiting = lockWaits.get();
+            if (!waiting.isEmpty()) {
+                watch.start();
+            }
+        }
         Object write = new Object();
         runningWrites.add(write);
         return () -> onResponse(write);
@@ -47,6 +62,9 @@ final class OtherSessions {
 
     private synchronized void onResponse(Object write) {
         if (runningWrites.remove(write)) {
+            if (!waiting.isEmpty()) {
+                catchUp();
+            }
             watchFromNow();
         }
     }
@@ -100,7 +118,14 @@ final class OtherSessions {
 
     /** Notes what has changed since the last response, and stops watching. */
     synchronized void catchUp() {
-        note(watch.stop());
+        if (waiting.isEmpty()) {
+            note(watch.stop());
+        } else if (runningWrites.isEmpty()) {
+            note(watch.stop().stream()
+                    .flatMap(change -> waiting.stream().flatMap(wait -> wait.partOf(change).stream()))
+                    .toList());
+            waiting = List.of();
+        }
     }
 
     synchronized void note(List<RowChange> changes) {

@@ -218,6 +218,18 @@ final class PostgresDialect implements SqlDialect {
                 WHERE contype = 'f'""";
     }
 
+    /** Each user sees all locks. The server cuts off a long statement, by default at 1 kB. */
+    @Override
+    public List<LockWait> lockWaits(SqlSession session) throws SQLException {
+        return LockWait.of(session.query("""
+                SELECT (SELECT query FROM pg_stat_get_activity(l.pid) WHERE octet_length(query) < 1000), string_agg(relname, ' ')
+                FROM pg_locks l JOIN pg_class c ON c.oid = coalesce(pg_partition_root(relation), relation)
+                WHERE pid IN (SELECT pid FROM pg_locks WHERE NOT granted AND locktype IN ('transactionid', 'tuple'))
+                  AND database = (SELECT oid FROM pg_database WHERE datname = current_database())
+                  AND mode IN ('RowExclusiveLock', 'RowShareLock')
+                GROUP BY pid"""));
+    }
+
     @Override
     public String writeMark() {
         return "SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_replay_lsn() ELSE pg_current_wal_insert_lsn() END";

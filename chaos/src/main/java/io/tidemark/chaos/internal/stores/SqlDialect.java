@@ -66,6 +66,9 @@ sealed interface SqlDialect permits H2Dialect, PostgresDialect, MySqlDialect {
     /** Returns a quick query whose result changes when any session writes, even within a transaction that has a snapshot. */
     String writeMark();
 
+    /** Returns the sessions of this database that wait for the lock of a row, as far as the user may see them. */
+    List<LockWait> lockWaits(SqlSession session) throws SQLException;
+
     /** Returns true if the server certainly accepts this login without TLS. */
     default boolean acceptsPlainText(SqlSession session) throws SQLException {
         return false;

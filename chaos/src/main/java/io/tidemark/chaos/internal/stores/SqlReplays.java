@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -28,6 +29,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
 
     private final SqlDatabase store;
     private final SqlSession session;
+    private final SqlWatch watch;
     private final OtherSessions others;
     private final SavedStores.Terms terms;
     private final SqlScope scope;
@@ -41,6 +43,11 @@ final class SqlReplays implements StoreReplays<SqlState> {
     private final Map<ServiceRequest, SqlReach> admitted = new ConcurrentHashMap<>();
     /** The databases of MySQL that a connection may have as its current one. */
     private final Set<String> usedDatabases = ConcurrentHashMap.newKeySet();
+
+    /** The application's queries, which may wait for a lock too. One whose connection breaks ends with the application. */
+    private final AtomicLong begunReads = new AtomicLong();
+
+    private final AtomicLong endedReads = new AtomicLong();
 
     private SqlLinks links;
     private SqlState target;
@@ -65,6 +72,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
     SqlReplays(SqlDatabase store, SqlWatch watch, List<RowChange> ownRun, SavedStores.Terms terms) {
         this.store = store;
         this.session = store.session;
+        this.watch = watch;
         this.others = new OtherSessions(watch);
         this.terms = terms;
         this.scope = new SqlScope(store::nameOf, ownRun);
@@ -117,10 +125,11 @@ final class SqlReplays implements StoreReplays<SqlState> {
         }
         hasHadStatement = true;
         if (!statement.isChange()) {
-            return rows -> {};
+            begunReads.incrementAndGet();
+            return rows -> endedReads.incrementAndGet();
         }
         store.messages.onStatement(statement.name(), reach);
-        Runnable onResponse = others.onWrite();
+        Runnable onResponse = others.onWrite(statement.language() == Language.SQL ? this::lockWaitsOfOthers : List::of);
         Optional<String> shared =
                 others.tables().stream().filter(reached::contains).findFirst();
         if (shared.isPresent()) {
@@ -134,6 +143,13 @@ final class SqlReplays implements StoreReplays<SqlState> {
                 hasNewDefinitions = true;
             }
         });
+    }
+
+    /** Returns the sessions that wait for a lock, if they are more than the queries that the application has had open meanwhile. */
+    private List<LockWait> lockWaitsOfOthers() {
+        long ended = endedReads.get();
+        List<LockWait> waits = watch.lockWaits();
+        return waits.size() > begunReads.get() - ended ? waits : List.of();
     }
 
     private SqlReach admit(ServiceRequest statement) {
@@ -365,6 +381,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
     public void onApplicationEnded() {
         wayBack.onInput(WayBack.Input.ANY);
         others.onApplicationEnded();
+        endedReads.set(begunReads.get());
         hasApplicationEnded = true;
     }
 

@@ -116,6 +116,18 @@ final class SqlWatch implements OtherSessions.Watch, AutoCloseable {
         }
     }
 
+    /** Returns nothing if the server does not tell. Call it while the watch is stopped. */
+    List<LockWait> lockWaits() {
+        try {
+            session.begin();
+            return session.dialect().lockWaits(session);
+        } catch (SQLException e) {
+            return List.of();
+        } finally {
+            session.rollBack();
+        }
+    }
+
     private List<List<String>> readMark() throws SQLException {
         return session.query(session.dialect().writeMark());
     }

@@ -12,7 +12,8 @@
  *   <li><b>The way back is proven first.</b> {@link WayBack} refuses a write to what is not saved, and rehearses the undo and its reverse.
  *   <li><b>No value tells who has written a row.</b> A change is somebody else's ({@link OtherWrites}) if it is outside the reach, or
  *       happens while the server has no write of the application ({@link OtherSessions}). It may be if it exceeds the {@link RowCounts}.
- *       A server's list of sessions would not do: it does not tell a reader from a writer, and lacks a session that has ended.
+ *       A change for which another session has waited counts as theirs ({@link LockWait}).
+ *       A server's list of sessions alone would not do: it does not tell a reader from a writer, and lacks a session that has ended.
  *   <li><b>The test's rows come back, and in doubt nothing else is deleted.</b> {@link LastUndo} puts them back, and a reading after its
  *       commit says what stays. A row that cannot come back, or has to give way, is written to a {@link RescueFile}. In doubt, a sequence
  *       stays ahead ({@link SqlCounters}). {@link LastRestore} does all this also when the JVM exits.

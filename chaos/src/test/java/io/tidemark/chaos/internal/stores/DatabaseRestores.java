@@ -3,6 +3,7 @@ package io.tidemark.chaos.internal.stores;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
@@ -33,6 +35,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -83,6 +86,10 @@ abstract class DatabaseRestores {
 
     String next(String sequence) {
         return "next value for " + sequence;
+    }
+
+    boolean showsStatementsOfOthers() {
+        return true;
     }
 
     String stored() {
@@ -588,6 +595,64 @@ abstract class DatabaseRestores {
         assertThat(failure).hasMessageContaining(stores.conflict().orElseThrow());
         assertThat(failure).hasMessageContaining("both changed the row (c-7) of account in db");
         assertThat(RescueFiles.take(failure)).singleElement().asString().contains("c-7", "30");
+    }
+
+    @ParameterizedTest
+    @Timeout(120)
+    @CsvSource({"balance, c-7 1060 0, true", "version, c-7 30 1000, false"})
+    void changeThatHasWaitedForTheApplicationsLockStays(String column, String expected, boolean isConflict)
+            throws Exception {
+        assumeTrue(isConflict || showsStatementsOfOthers());
+        ownRun(pay()[1]);
+        replay(pay()[1]);
+
+        commitBefore("update account set " + column + " = " + column + " + 1000 where id = 'c-7'", false);
+
+        assertThatThrownBy(this::nextReplay).hasMessageContaining("Somebody else");
+        RescueFiles.take(catchThrowable(stores::finish));
+        assertThat(rows("account")).containsExactly(expected, "c-8 5 0");
+        assertThat(stores.conflict()
+                        .filter(text -> text.contains("the row (c-7) of account"))
+                        .isPresent())
+                .isEqualTo(isConflict);
+    }
+
+    @ParameterizedTest
+    @Timeout(120)
+    @ValueSource(strings = {"update account set balance = 7 where id = 'c-7'", "select * from account for update"})
+    void applicationThatWaitsForItsOwnLockIsNoOtherWriter(String sql) throws Exception {
+        ownRun(pay()[1]);
+
+        commitBefore(sql, true);
+
+        nextReplay();
+        stores.finish();
+        assertThat(rows("account")).containsExactly("c-7 30 0", "c-8 5 0");
+    }
+
+    /** Lets the application pay in a transaction, for whose lock a statement waits. That statement ends before the commit's response. */
+    private void commitBefore(String waiting, boolean isOfApplication) throws Exception {
+        try (Connection other = connect();
+                SqlSession observer =
+                        new SqlSession("db", this::connect, new StoreHosts(NamedHosts.parse("localhost")))) {
+            writer.setAutoCommit(false);
+            replay(pay()[1]);
+            LongConsumer waited = isOfApplication ? announce("db", waiting) : rows -> {};
+            FutureTask<Boolean> statement =
+                    new FutureTask<>(() -> other.createStatement().execute(waiting));
+            new Thread(statement).start();
+            while (!statement.isDone()
+                    && observer.retrying("Reading", () -> observer.dialect().lockWaits(observer))
+                            .isEmpty()) {
+                Thread.sleep(5);
+            }
+            LongConsumer committed = announce("db", "commit");
+            writer.commit();
+            statement.get();
+            committed.accept(0);
+            waited.accept(1);
+            writer.setAutoCommit(true);
+        }
     }
 
     @Test

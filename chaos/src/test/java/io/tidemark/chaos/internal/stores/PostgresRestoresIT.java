@@ -46,6 +46,11 @@ class PostgresRestoresIT extends DatabaseRestores {
     }
 
     @Override
+    boolean showsStatementsOfOthers() {
+        return role.equals("superuser");
+    }
+
+    @Override
     void dropDatabase() throws SQLException {
         administer("drop database " + database + " with (force)", "drop role " + database);
     }
