@@ -121,7 +121,8 @@ public @interface Replay {
     /**
      * The kinds of faults that the test guards against. If it names none, those of its class count, or else all.
      *
-     * <p>The test fails if no fault of such a kind could be injected, unless the kind does not apply to the application. The setting
+     * <p>The test fails if no fault of such a kind could be injected, unless the kind does not apply to the application. If none
+     * applies, the annotation of a method fails the test, and that of a class spares it. The setting
      * {@code tidemark.replay.faults} adds further kinds, whose harm is only reported.
      */
     FaultKind[] faults() default {};

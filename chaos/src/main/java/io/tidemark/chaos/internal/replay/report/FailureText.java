@@ -24,7 +24,7 @@ public final class FailureText {
      */
     public static String of(
             TestReport test, Demands demands, Set<FaultKind> guarded, boolean isStrict, Secrets secrets) {
-        Set<FaultKind> untried = ReplayJudgement.untried(test, guarded);
+        Set<FaultKind> untried = ReplayJudgement.untried(test, demands, guarded);
         List<Finding> unmet = new ArrayList<>(ReplayJudgement.unmet(test.seenUnder(guarded), demands, isStrict));
         // Without its faults, the test would fail with notSeen too.
         unmet.removeIf(one -> !untried.isEmpty() && one.guarantee() == Guarantee.NOT_SEEN);
@@ -96,6 +96,12 @@ public final class FailureText {
         String rule = "@Replay passes only after its faults were injected, whatever notSeen allows. ";
         if (!ResultText.whyUnfinished(test).isEmpty()) {
             return rule + "Not each " + namesOf(untried) + " was tried.";
+        }
+        if (ReplayJudgement.isAllSeen(test.seenUnder(untried))
+                && test.bursts().stream().allMatch(burst -> untried.stream()
+                        .allMatch(kind -> burst.extentOf(kind) == Extent.NOT_APPLICABLE))) {
+            return rule + "No " + namesOf(untried) + " applies to this application, so nothing was tested."
+                    + " Name another kind in faults.";
         }
         return rule + "No " + namesOf(untried) + " was injected"
                 + (test.bursts().stream().allMatch(burst -> burst.faults().isEmpty())

@@ -39,7 +39,7 @@ public final class ReplayJudgement {
      */
     public static boolean passes(TestReport test, Demands demands, Set<FaultKind> guarded, boolean isStrict) {
         return test.obstacle().isEmpty()
-                && untried(test, guarded).isEmpty()
+                && untried(test, demands, guarded).isEmpty()
                 && unmet(test.seenUnder(guarded), demands, isStrict).isEmpty();
     }
 
@@ -47,14 +47,14 @@ public final class ReplayJudgement {
      * Returns the guarded kinds whose faults were due, and were not injected. No attribute of the annotation allows that.
      *
      * <p>A burst without anything to compare gets no faults, for example a duplicate that the application ignores. It is left to {@code
-     * notSeen} if another burst has got faults. A kind that does not apply is not due, unless the test has had no fault at all and
-     * something is not seen: the step for that kind may be what is not seen.
+     * notSeen} if another burst has got faults. A kind that does not apply is not due, unless the test has had no fault at all. Even
+     * then, the annotation of a class spares the test if all is seen. Otherwise the step for that kind may be what is not seen.
      */
-    static Set<FaultKind> untried(TestReport test, Set<FaultKind> guarded) {
+    static Set<FaultKind> untried(TestReport test, Demands demands, Set<FaultKind> guarded) {
         Set<FaultKind> untried = new TreeSet<>(guarded);
         boolean hasHadFaults = test.bursts().stream()
                 .anyMatch(burst -> guarded.stream().anyMatch(kind -> burst.extentOf(kind) == Extent.FINISHED));
-        if (hasHadFaults || isAllSeen(test.seenUnder(guarded))) {
+        if (hasHadFaults || (!demands.needsInput() && isAllSeen(test.seenUnder(guarded)))) {
             untried.removeIf(kind -> !test.bursts().isEmpty()
                     && test.bursts().stream().allMatch(burst -> switch (burst.extentOf(kind)) {
                         case FINISHED, NOT_APPLICABLE -> true;
@@ -65,7 +65,7 @@ public final class ReplayJudgement {
         return untried;
     }
 
-    private static boolean isAllSeen(TestResult result) {
+    static boolean isAllSeen(TestResult result) {
         return findingsOf(result).noneMatch(finding -> finding.guarantee() == Guarantee.NOT_SEEN);
     }
 

@@ -121,16 +121,19 @@ class ReplayJudgementTest {
     }
 
     @Test
-    void aKindThatDoesNotApplyIsExemptUnlessItsStepMayBeUnseen() {
+    void aTestToWhichNoKindAppliesPassesOnlyUnderTheAnnotationOfItsClassAndIfAllIsSeen() {
+        Demands ofClass = new Demands(Set.of(), false, Set.of("bills"), Set.of(), false);
         SampleBurst burst = new SampleBurst(BILLS)
                 .with(Extent.NOT_CHOSEN, FaultKind.values())
                 .with(Extent.NOT_APPLICABLE, OUTAGE);
 
-        assertThat(passes(burst.of("A.pays"), NOTHING, OUTAGE)).isTrue();
+        assertThat(passes(burst.of("A.pays"), NOTHING, OUTAGE)).isFalse();
+        assertThat(inOneLine(burst.of("A.pays"), OUTAGE)).contains("No outage applies to this application");
+        assertThat(passes(burst.of("A.pays"), ofClass, OUTAGE)).isTrue();
         assertThat(burst.of("A.pays").result().bursts().get(0).guarantees().of(BILLS))
                 .as("the result in the report")
                 .isEqualTo(Guarantee.NOT_SEEN);
-        assertThat(passes(burst.unseen(BILLS, "it bypasses the proxy").of("A.pays"), NOT_SEEN, OUTAGE))
+        assertThat(passes(burst.unseen(BILLS, "it bypasses the proxy").of("A.pays"), ofClass, OUTAGE))
                 .isFalse();
     }
 
