@@ -41,6 +41,14 @@ import javax.sql.DataSource;
  * other connection that bypasses the proxy counts as another writer. To have its rows undone, give the test a store from {@link #of}
  * whose second function deletes them.
  *
+ * <p>A session that waits for the application's row lock can commit before the application has the response to its own commit. So before
+ * each write or commit of the application, Tidemark asks the database who waits. If another session does, the rows that this commit changes
+ * in that session's table count as changed by both. If the server shows that the session runs an {@code UPDATE}, only the columns that it
+ * names count. H2 shows the sessions only to an administrator. MySQL and MariaDB show those whose current database is that of the URL, and
+ * those of other users only with the {@code PROCESS} right. Tidemark does not ask while another write of the application is running, and
+ * misses a session that begins to wait after the question. If an undone update has left a value that no other replay has, in a column on
+ * which most replays agree, the console names the row and a file with that value.
+ *
  * <p>Tidemark can mistake another writer's row for the application's in two cases:
  *
  * <ul>

@@ -109,6 +109,24 @@ final class SqlFinish {
         return undone;
     }
 
+    /** Writes the rows of undone updates that may have been somebody else's to a file, which {@link #conclude} names. */
+    void save(List<RowChange> updates) {
+        List<RowChange> rows = updates.stream()
+                .filter(update ->
+                        !store.isIdTable(update.table()) && store.end().tables().containsKey(update.table()))
+                .map(RowChange::reversed)
+                .toList();
+        String names = rows.stream().map(store::nameOfRow).distinct().collect(Collectors.joining(", and "));
+        rowsOfTest
+                .write(
+                        "Only one replay has left a certain value in " + names + " in " + store.name
+                                + ", so somebody else may have written it. It was undone. The rows with those values",
+                        store.end(),
+                        rows)
+                .map(RescueFile::sentence)
+                .ifPresent(sentences::add);
+    }
+
     /**
      * Sets the counters back, and fails if the last state is not that of the test.
      *

@@ -7,10 +7,12 @@ import io.tidemark.chaos.internal.stores.SqlReach.Verb;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -37,6 +39,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
     private final WayBack wayBack;
     private final RowCounts counts = new RowCounts();
     private final UpdatedColumns columns = new UpdatedColumns();
+    private final SingularValues singular = new SingularValues();
     private final RowsOfTest rowsOfTest;
     private final StubTables stubTables;
     /** The statements whose tables are prepared. */
@@ -257,6 +260,7 @@ final class SqlReplays implements StoreReplays<SqlState> {
                     noteUnexplained(found);
                     scope.add(more, links.foreignKeys);
                     requireNoOtherWriter(found);
+                    singular.add(left.changesTo(left.with(found, isDue)));
                     SqlState now = wayBack.isScopeProven() ? found : proveNewWrites(found);
                     target = target.with(now, isDue.and(store::isIdTable));
                     wayBack.rehearse(now, target, isDue);
@@ -443,13 +447,23 @@ final class SqlReplays implements StoreReplays<SqlState> {
     public void finish() {
         isFinishing = true;
         SqlFinish finish = new SqlFinish(store, scope, others, counters, rowsOfTest, terms);
+        AtomicReference<List<RowChange>> lastChanges = new AtomicReference<>(List.of());
         SqlState last;
         try {
-            last = write(now -> finish.undo(now, otherWrites(now), links), table -> false);
+            last = write(
+                    now -> {
+                        OtherWrites writes = otherWrites(now);
+                        lastChanges.set(
+                                writes.evidence().isEmpty() ? left.changesTo(left.with(now, scope::has)) : List.of());
+                        return finish.undo(now, writes, links);
+                    },
+                    table -> false);
         } catch (CannotRestore e) {
             throw new CannotRestore(e.getMessage()
                     + rescue().map(file -> ". " + file.sentence()).orElse(""));
         }
+        singular.add(Objects.requireNonNull(lastChanges.get()));
+        finish.save(singular.updates());
         finish.conclude(last, links, wayBack::wasWriteLetThrough);
     }
 

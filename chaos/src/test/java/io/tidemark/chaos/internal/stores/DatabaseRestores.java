@@ -630,6 +630,28 @@ abstract class DatabaseRestores {
         assertThat(rows("account")).containsExactly("c-7 30 0", "c-8 5 0");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2})
+    void undoneValueThatOnlyOneReplayHadIsInAFile(int disturbed) throws Exception {
+        ownRun(pay()[1]);
+        for (int replay = 0; replay < 3; replay++) {
+            nextReplay();
+            LongConsumer done = announce("db", pay()[1]);
+            run(
+                    pay()[1],
+                    "update account set balance = balance + " + (replay == disturbed ? 1000 : 0) + " where id = 'c-7'");
+            done.accept(1);
+        }
+
+        stores.finish();
+
+        assertThat(console).last().asString().contains("the row (c-7) of account in db");
+        assertThat(RescueFiles.take(console.toString()))
+                .singleElement()
+                .asString()
+                .contains("c-7", "1030");
+    }
+
     /** Lets the application pay in a transaction, for whose lock a statement waits. That statement ends before the commit's response. */
     private void commitBefore(String waiting, boolean isOfApplication) throws Exception {
         try (Connection other = connect();
