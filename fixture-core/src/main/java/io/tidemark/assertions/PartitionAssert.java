@@ -208,7 +208,7 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
      */
     private PartitionAssert checkEnd(Expectation<PartitionState> expectation, long offset) {
         check(expectation);
-        ExactClaims.of(cluster()).onPassed(() -> {
+        ExactClaims.of(cluster()).onPassed(actual.topic(), () -> {
             if (actual.readCommittedRecords().size() > offset) {
                 check(partition(), expectation, null);
             }

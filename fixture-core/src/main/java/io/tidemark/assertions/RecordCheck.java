@@ -95,7 +95,7 @@ final class RecordCheck<K, V> {
         if (claim.isAboutAll()) {
             topic.checkAll(() -> claim.check().apply(List.of()).isEmpty(), check);
         } else {
-            check.accept(topic);
+            topic.checkSome(check);
         }
     }
 

@@ -595,7 +595,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
                     () -> check.apply(TopicRecords.none(actual.name(), selection)) == null,
                     chain -> chain.check(subject, expectation));
         } else {
-            check(subject, expectation);
+            checkSome(chain -> chain.check(subject, expectation));
         }
         return this;
     }
@@ -619,7 +619,13 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
         } else {
             claim.accept(this);
         }
-        ExactClaims.of(actual.cluster()).onPassed(() -> claim.accept(withOnly(null)));
+        ExactClaims.of(actual.cluster()).onPassed(actual.name(), () -> claim.accept(withOnly(null)));
+    }
+
+    /** Checks a claim that further records leave true. */
+    void checkSome(Consumer<TopicAssert> claim) {
+        claim.accept(this);
+        ExactClaims.of(actual.cluster()).onInexactPassed(actual.name());
     }
 
     /** Returns assertions on the same records that have no other wait than this. */

@@ -19,7 +19,7 @@ class PartitionClaimsIT {
         try (Cluster cluster = Cluster.builder().topic("bills").start()) {
             PartitionHandle bills = cluster.partition("bills", 0);
             List<Runnable> claims = new ArrayList<>();
-            ExactClaims.of(cluster).listen(claims::add);
+            ExactClaims.of(cluster).listen((topic, checkAgain) -> checkAgain.ifPresent(claims::add));
             send(cluster);
             assertThat(bills).hasHighWatermark(1).hasLastStableOffset(1).hasLogEndOffset(bills.leader(), 1);
 

@@ -43,6 +43,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * before the test goes on. An assertion on the end of a partition, such as {@code hasHighWatermark}, then fails if there are more
  * committed records than fit below that offset. Other assertions, also those on a list that the test has read from a topic, run only once.
  *
+ * <p>The run without a kill fails if such an assertion becomes false, unless the test has outdated it. A test does that if it afterwards
+ * writes a record, starts or stops an instance, causes a fault, advances the clock, or asserts on the later state of the same topic. Other
+ * actions are not seen, such as a call of the application or a write to its database. So an assertion that is already false when the test
+ * method ends fails only if its topic has two records with the same key and value. After such an action, assert on its result in that topic.
+ *
  * <p>To check a database, empty its tables at the start of the test, because the test runs many times. Before you read them, wait for
  * the offset commit with {@code cluster.group(id).awaitCommitted}. Otherwise the test may pass before a row is written for the second
  * time. In a secured cluster, give the application the login from {@code cluster.clientConfig()} too.

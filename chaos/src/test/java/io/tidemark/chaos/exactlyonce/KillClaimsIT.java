@@ -3,11 +3,14 @@ package io.tidemark.chaos.exactlyonce;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Application.Body;
 import io.tidemark.requests.ClientFault;
+import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
@@ -17,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -80,6 +84,56 @@ class KillClaimsIT {
         });
 
         assertThat(verdict.assertHolds().kills()).contains("killed after END_TXN 1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void billThatIsRepeatedWithoutAKillFailsTheFirstRun(boolean awaitsTheRepeat) {
+        assertThatThrownBy(() -> billTwice(() -> {
+                    if (awaitsTheRepeat) {
+                        awaitRepeat();
+                    }
+                }))
+                .hasStackTraceContaining("an assertion has passed too early");
+    }
+
+    @Test
+    void laterAssertionOrActionOfTheTestOutdatesAnAssertion() throws Exception {
+        billTwice(() -> {
+            awaitRepeat();
+            assertThat(cluster.topic("bills")).containsValues("order-0");
+        });
+        billTwice(() -> order("order-1"));
+        billTwice(() -> cluster.clock().advance(Duration.ofSeconds(1)));
+    }
+
+    /** Waits without an assertion, which would outdate the earlier one. */
+    private void awaitRepeat() throws InterruptedException {
+        while (cluster.topic("bills").readCommittedRecords().size() < 2) {
+            Thread.sleep(5);
+        }
+    }
+
+    /** Plays only the run without a kill. The application repeats its bill after the test has asserted that there is one. */
+    private void billTwice(Executable restOfTest) throws Exception {
+        CountDownLatch asserted = new CountDownLatch(1);
+        KillTest.on(cluster).timeLimit(Duration.ofNanos(1)).verdict(application -> {
+            order("order-0");
+            KillTestIT.start(application, started -> {
+                Consumer<String, String> consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
+                Producer<String, String> producer = started.producer(Map.of());
+                while (!started.isOver()) {
+                    for (ConsumerRecord<String, String> order : started.poll(consumer)) {
+                        producer.send(started.processed(order)).get();
+                        asserted.await();
+                        producer.send(started.processed(order)).get();
+                    }
+                }
+            });
+            assertThat(cluster.topic("bills")).eventually().hasValues("order-0");
+            asserted.countDown();
+            assertDoesNotThrow(restOfTest);
+        });
     }
 
     @Test

@@ -2,7 +2,8 @@ package io.tidemark.internal.modules;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterInternals;
-import java.util.function.Consumer;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,11 +11,11 @@ import org.jspecify.annotations.Nullable;
  * {@code hasValues} and unlike {@code containsValues}. Thread-safe.
  *
  * <pre>{@code
- * ExactClaims.of(cluster).listen(checkAgain -> claims.add(checkAgain));
+ * ExactClaims.of(cluster).listen((topic, checkAgain) -> checkAgain.ifPresent(claims::add));
  * }</pre>
  */
 public final class ExactClaims {
-    private volatile @Nullable Consumer<Runnable> listener;
+    private volatile @Nullable BiConsumer<String, Optional<Runnable>> listener;
 
     private ExactClaims() {}
 
@@ -22,8 +23,11 @@ public final class ExactClaims {
         return ClusterInternals.attached(cluster, ExactClaims.class, ExactClaims::new);
     }
 
-    /** Sets the only listener, or removes it with null. It runs in the thread of the assertion, and may wait or throw. */
-    public void listen(@Nullable Consumer<Runnable> next) {
+    /**
+     * Sets the only listener, or removes it with null. It gets the topic of each claim, and the check of an exact one. It runs in the
+     * thread of the assertion, and may wait or throw.
+     */
+    public void listen(@Nullable BiConsumer<String, Optional<Runnable>> next) {
         listener = next;
     }
 
@@ -33,10 +37,19 @@ public final class ExactClaims {
      * @param checkAgain checks the claim on the records as they are then, and throws its {@link AssertionError} if it is false. It
      *     waits for no application, and may be run many times, also after the test method
      */
-    public void onPassed(Runnable checkAgain) {
-        Consumer<Runnable> current = listener;
+    public void onPassed(String topic, Runnable checkAgain) {
+        tell(topic, Optional.of(checkAgain));
+    }
+
+    /** Says that a claim has passed that further records leave true. It may expect a record that outdates an exact claim. */
+    public void onInexactPassed(String topic) {
+        tell(topic, Optional.empty());
+    }
+
+    private void tell(String topic, Optional<Runnable> checkAgain) {
+        BiConsumer<String, Optional<Runnable>> current = listener;
         if (current != null) {
-            current.accept(checkAgain);
+            current.accept(topic, checkAgain);
         }
     }
 }

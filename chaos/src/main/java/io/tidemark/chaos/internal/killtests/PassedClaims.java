@@ -39,7 +39,7 @@ final class PassedClaims {
         static final Terms NONE = new Terms(Set.of(), Set.of());
     }
 
-    /** Adds the claim that the calling thread has just made. */
+    /** Adds the claim that the calling thread has just made. Only code of this package may be between the assertion and this call. */
     synchronized Place add(Runnable checkAgain) {
         List<StackTraceElement> calls = StackWalker.getInstance()
                 .walk(frames -> frames.map(StackWalker.StackFrame::toStackTraceElement)
@@ -84,7 +84,7 @@ final class PassedClaims {
         }
     }
 
-    private static boolean holds(Runnable check) {
+    static boolean holds(Runnable check) {
         try {
             check.run();
             return true;

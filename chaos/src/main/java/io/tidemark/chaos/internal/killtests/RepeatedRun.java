@@ -145,7 +145,11 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
 
     @Override
     public void send() {
-        ExactClaims.of(application.cluster).listen(checkAgain -> onClaim(claims.add(checkAgain)));
+        ExactClaims.of(application.cluster).listen((topic, checkAgain) -> {
+            if (checkAgain.isPresent()) {
+                onClaim(claims.add(checkAgain.get()));
+            }
+        });
         try {
             test.run();
         } catch (Throwable failure) {

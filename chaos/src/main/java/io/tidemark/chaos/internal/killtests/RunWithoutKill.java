@@ -63,12 +63,18 @@ final class RunWithoutKill implements TestRun {
         Instances instances = application.instances();
         Gateways gateways = traffic.gateways();
         PassedClaims passed = new PassedClaims();
+        OpenClaims open = new OpenClaims(cluster, instances, traffic, plan);
 
         try (gateways;
                 application) {
             traffic.arm(new Trigger(recording(passed), false, Trigger.Needs.NOTHING, never -> {}));
             long startNanos = SystemTime.nanos();
-            ExactClaims.of(cluster).listen(passed::add);
+            ExactClaims.of(cluster).listen((topic, checkAgain) -> {
+                open.onClaimOn(topic);
+                if (checkAgain.isPresent()) {
+                    open.add(passed.add(checkAgain.get()), topic, checkAgain.get());
+                }
+            });
             try {
                 test.run();
             } finally {
@@ -76,7 +82,9 @@ final class RunWithoutKill implements TestRun {
             }
             duration = SystemTime.since(startNanos);
             if (!passed.isEmpty()) {
+                open.onEndOfTest();
                 untilAtRest(cluster, traffic, () -> true, () -> false).await();
+                passed.requireStill(open.notOutdated());
             }
             isProcess = IntStream.range(0, instances.stages()).anyMatch(instances::isProcess);
             // The test may end before the application has committed, which it then does while it stops.
