@@ -257,7 +257,7 @@ class MetadataDeltaTest {
 
     @Test
     void followsFeaturesAndProducerIds() {
-        MetadataDelta delta = replay(
+        replay(
                 new FeatureLevelRecord().setName("group.version").setFeatureLevel((short) 1),
                 new ProducerIdsRecord().setNextProducerId(2000));
         assertThat(image.featureLevel("group.version")).isEqualTo((short) 1);
