@@ -21,7 +21,7 @@ enum Mutant {
             JudgeProperties.Property.NO_HARM_IS_NEVER_BROKEN,
             92),
     RULE_3_WAIVER_IS_WIDER_THAN_ITS_REASON(
-            "judge/report/Policy",
+            "engine/result/Policy",
             "allowed.contains(named)",
             "true",
             JudgeProperties.Property.LINES_DO_NOT_LET_HARM_PASS,

@@ -55,7 +55,7 @@ public final class MutantLoader extends URLClassLoader {
     }
 
     /**
-     * @param file below the package {@code io.tidemark.chaos}, and without its extension
+     * @param file below the package {@code io.tidemark.chaos.internal}, and without its extension
      * @param folder an empty one, for the changed source and its classes
      */
     public MutantLoader(String file, String snippet, String replacement, Path folder) throws IOException {
@@ -65,12 +65,12 @@ public final class MutantLoader extends URLClassLoader {
                 },
                 MutantLoader.class.getClassLoader());
         packages = file.startsWith("replay/loop/")
-                ? List.of(MODULE + "replay.loop.", MODULE + "generated.")
+                ? List.of(MODULE + "internal.replay.loop.", MODULE + "generated.")
                 : List.of(MODULE);
     }
 
     private static URL compile(String file, String snippet, String replacement, Path folder) throws IOException {
-        Path source = Path.of("src/main/java/io/tidemark/chaos", file + ".java");
+        Path source = Path.of("src/main/java/io/tidemark/chaos/internal", file + ".java");
         String text = Files.readString(source);
         assertThat(text).as("the source of %s", file).containsOnlyOnce(snippet);
         Path changed = Files.writeString(folder.resolve(source.getFileName()), text.replace(snippet, replacement));

@@ -3,10 +3,13 @@ package io.tidemark.chaos.generated;
 /** Switches one rule of a replay off, by one change of its source. */
 enum ReplayMutant {
     OWN_RUN_IS_NOT_COMPARED(
-            "judge/exact/Expectation", "int run = runs.size() - 1; run > 0", "int run = runs.size() - 2; run > 0", 6),
-    REPLAYS_ARE_NOT_COMPARED("judge/exact/Expectation", "run > 0; run--", "run >= replays.size(); run--", 458),
+            "replay/comparison/Expectation",
+            "int run = runs.size() - 1; run > 0",
+            "int run = runs.size() - 2; run > 0",
+            6),
+    REPLAYS_ARE_NOT_COMPARED("replay/comparison/Expectation", "run > 0; run--", "run >= replays.size(); run--", 458),
     VARYING_FIELD_HIDES_ITS_PLACE(
-            "judge/exact/Expectation", "whole.withoutVaryingFields(original, replays)", "whole", 0),
+            "replay/comparison/Expectation", "whole.withoutVaryingFields(original, replays)", "whole", 0),
     EACH_WORD_THAT_DIFFERS_IS_GENERATED(
             "replay/comparison/GeneratedValues", "anyMatch(Tokens::isId)", "anyMatch(any -> true)", 4),
     NO_ID_IS_GENERATED("replay/comparison/GeneratedValues", "anyMatch(Tokens::isId)", "anyMatch(any -> false)", 2),
@@ -54,7 +57,7 @@ enum ReplayMutant {
     IDEMPOTENCY_KEY_COUNTS_TWICE(
             "engine/http/RequestEffects", "request.hasKey() && firstOfKey", "false && firstOfKey", 31),
     DEAD_LETTER_IS_A_LOSS(
-            "judge/exact/Expectation",
+            "replay/comparison/Expectation",
             "ofOtherInput.map(this::compare).ifPresent(found::explainDeadLettersBy);",
             "",
             6),
@@ -73,11 +76,11 @@ enum ReplayMutant {
             "replay/comparison/TemplateMatching", "Math.min(choice.conflict, template)", "choice.conflict", 93_031_376),
     FIRST_RUN_DOES_NOT_AWAIT_REQUESTS("replay/loop/OneReplay", "&& view.hasKnownSteps()", "", 455),
     UNREAD_PLACE_IS_LEFT_OUT(
-            "judge/exact/Guarantees",
+            "replay/comparison/Guarantees",
             "outcome.unseen().forEach((target, why) -> all.addUnseen(target, why, \"\"));",
             "",
             29),
-    UNDISTURBED_PLACE_IS_EXACTLY_ONCE("judge/exact/Guarantees", "met.equals(target.name())", "true", 49);
+    UNDISTURBED_PLACE_IS_EXACTLY_ONCE("replay/comparison/Guarantees", "met.equals(target.name())", "true", 49);
 
     /** The file, below the package {@code io.tidemark.chaos} and without its extension. */
     final String source;
