@@ -2,6 +2,7 @@ package io.tidemark.internal.content.logged;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.text.BooleanSetting;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +59,7 @@ class LoggingLibrariesIT {
 
     private List<String> run(String library, boolean listens) throws Exception {
         List<String> classPath = new ArrayList<>();
-        for (Class<?> type : List.of(Program.class, LogTap.class, LoggerFactory.class)) {
+        for (Class<?> type : List.of(Program.class, LogTap.class, BooleanSetting.class, LoggerFactory.class)) {
             classPath.add(Path.of(type.getProtectionDomain()
                             .getCodeSource()
                             .getLocation()
