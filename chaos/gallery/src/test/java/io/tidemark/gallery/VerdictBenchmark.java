@@ -58,11 +58,10 @@ public final class VerdictBenchmark {
                 case "CORRECT_SUITE", "WRONG_SUITE" -> suites.beside(release, application);
                 case "SUITE_SCALING" -> suites.scaling();
                 case "ROW_SCALING" -> withRows(10_000).printBeside("1,000 rows: ", withRows(1_000));
-                case REPLAY -> {
-                    Measurement released = measure(REPLAY, release, REPLAY + "-released");
-                    measure(REPLAY, CHECKOUT, REPLAY).printBeside("", released);
-                    measure(REPLAY, CHECKOUT, REPLAY + "-crashes", CRASHES).printBeside("all faults: ", released);
-                }
+                // It calls internal types, which the release has under other names.
+                case REPLAY ->
+                    measure(REPLAY, CHECKOUT, REPLAY + "-crashes", CRASHES)
+                            .printBeside("all faults: ", measure(REPLAY, CHECKOUT, REPLAY));
                 case REPLAY_WITH_OLD_ROWS ->
                     measure(application, CHECKOUT, application)
                             .printBeside("without them: ", measure(REPLAY, CHECKOUT, REPLAY));
