@@ -210,7 +210,10 @@ public final class SocketWatch implements AutoCloseable {
                 return;
             }
             if (isOfApplication(connection, writes)) {
-                shown.add(new Bypass(connection.peer(), connection.thread().name()));
+                // A thread of another run can pass for one of ours if both were created at the same moment.
+                if (isOfCluster(connection.peer()) || !isOfAnyCluster(connection.peer())) {
+                    shown.add(new Bypass(connection.peer(), connection.thread().name()));
+                }
             } else if (!tests.include(connection.thread())) {
                 Writes open = notOfTest(connection, afterItsInstance(connection.thread(), writes));
                 if (!open.times.isEmpty()) {
