@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 final class TestThreads {
     private static final Pattern NUMBER = Pattern.compile("\\d+$");
 
+    /** The threads in which JUnit runs a test, or a part of one, that it may abandon at its timeout. */
+    private static final String WITH_TIMEOUT = "junit-timeout-thread-#";
+
     private final long ownId = Thread.currentThread().getId();
     private final String pool = poolOf(Thread.currentThread().getName());
     private final Map<Long, Start> starts = new HashMap<>();
@@ -58,7 +61,8 @@ final class TestThreads {
 
     /** Returns true for a thread that runs this test or another. */
     boolean include(Writer thread) {
-        return thread.id() == ownId || poolOf(thread.name()).equals(pool);
+        String itsPool = poolOf(thread.name());
+        return thread.id() == ownId || itsPool.equals(pool) || itsPool.equals(WITH_TIMEOUT);
     }
 
     /** Returns true if a test has started a thread after this time, or one from which it descends, as Awaitility does. */
