@@ -30,8 +30,8 @@ public enum FaultType {
             false,
             context -> {
                 context.chaos().killSilently(context.number(0));
-                // Many brokers are killed, so the session ends after the fixture's short timeout, not after Kafka's 9
-                // s.
+                // Ends the session after the fixture's short timeout instead of Kafka's 9 s,
+                // because a schedule kills many brokers.
                 ClusterInternals.running(context.cluster())
                         .nodes()
                         .node(context.number(0))
