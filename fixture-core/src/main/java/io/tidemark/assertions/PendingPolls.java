@@ -88,8 +88,8 @@ final class PendingPolls {
                         "topic",
                         cluster,
                         () -> Optional.of(new Pending(held().stream()
-                                .filter(held -> held.isHeldSince(endNanos)
-                                        && !(nextPoll.hasPassed() && held.mayBePollingSince(endNanos)))
+                                .filter(held ->
+                                        held.isHeldSince(endNanos) && !(nextPoll.hasPassed() && held.isInLongPoll()))
                                 .toList())),
                         Absence.UNEXPLAINED,
                         seen -> null,

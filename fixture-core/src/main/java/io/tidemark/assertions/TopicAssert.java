@@ -398,7 +398,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      *       consumer of its own, close that before the assertion.
      *   <li>A consumer with paused partitions polls without fetching, so the assertion waits for the whole timeout, and then passes.
      *       It fails if those polls cannot be seen, because the requests of a consumer that hangs look the same. That is so in another
-     *       JVM, and on a virtual thread whose polls last more than five seconds. Use {@link #throughout} there.
+     *       JVM. A poll of more than five seconds is not seen on a virtual thread, or while another consumer of this JVM is outside of a
+     *       poll. Use {@link #throughout} there.
      * </ul>
      *
      * <p>After that poll, it waits for the records that the application's producers in this JVM hold, for example because of

@@ -31,9 +31,6 @@ import org.jspecify.annotations.Nullable;
 @org.jetbrains.annotations.ApiStatus.Internal
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public final class LocalClients {
-    /** The class of the fixture's consumers, which cannot be loaded without kafka-clients. */
-    public static final String FIXTURE_CONSUMER = "io.tidemark.clients.WatchedConsumer";
-
     private final Set<Supplier<SendBuffer>> producers = ConcurrentHashMap.newKeySet();
     private final Map<String, Polled> consumers = new ConcurrentHashMap<>();
     private final List<Application> applications = new CopyOnWriteArrayList<>();

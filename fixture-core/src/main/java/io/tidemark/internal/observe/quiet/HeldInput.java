@@ -17,11 +17,11 @@ public record HeldInput(Delivery delivery, Duration fetchMaxWait, OptionalLong p
     }
 
     /**
-     * Returns true if the consumer may be in one poll of this JVM since a moment. With paused partitions, a poll sends no fetch.
+     * Returns true if the consumer is in a poll of this JVM, as all others are. With paused partitions, a poll sends no fetch.
      * It takes the stacks of all threads.
      */
-    public boolean mayBePollingSince(long nanos) {
-        return !isAcquired && PollingThreads.isAnyInPollSince(nanos);
+    public boolean isInLongPoll() {
+        return !isAcquired && PollingThreads.areAllInPoll(polledAfterNanos.isEmpty() ? 1 : 0);
     }
 
     public String text() {

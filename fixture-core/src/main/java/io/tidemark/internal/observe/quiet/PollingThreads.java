@@ -1,8 +1,6 @@
 package io.tidemark.internal.observe.quiet;
 
-import io.tidemark.clients.LocalClients;
 import java.util.Arrays;
-import java.util.List;
 
 /**
  * Looks for consumers of this JVM that are in a long poll. The metrics of a consumer show only when its last poll began, and the stack
@@ -14,24 +12,18 @@ public final class PollingThreads {
     private PollingThreads() {}
 
     /**
-     * Returns true if more threads are in a poll than consumers have begun one since a value of {@link System#nanoTime}. It leaves
-     * out the consumers of the fixture, which report their polls themselves.
+     * Returns true if there is a thread in a poll for each consumer that has ever polled, so that none of them can hang.
+     *
+     * @param withoutMetrics the number of consumers to count beside those that show their polls as metrics
      */
-    public static boolean isAnyInPollSince(long nanos) {
+    public static boolean areAllInPoll(int withoutMetrics) {
         long threads = Thread.getAllStackTraces().values().stream()
-                .map(Arrays::asList)
-                .filter(PollingThreads::isInPoll)
+                .filter(stack -> Arrays.stream(stack).anyMatch(PollingThreads::isPoll))
                 .count();
-        return threads
-                > ClientBeans.read().polledAfterNanos().values().stream()
-                        .filter(polled -> polled - nanos > 0)
-                        .count();
+        return threads >= ClientBeans.read().polledAfterNanos().size() + withoutMetrics;
     }
 
-    private static boolean isInPoll(List<StackTraceElement> stack) {
-        return stack.stream()
-                        .anyMatch(frame -> frame.getClassName().equals(CONSUMER)
-                                && frame.getMethodName().equals("poll"))
-                && stack.stream().noneMatch(frame -> frame.getClassName().equals(LocalClients.FIXTURE_CONSUMER));
+    private static boolean isPoll(StackTraceElement frame) {
+        return frame.getClassName().equals(CONSUMER) && frame.getMethodName().equals("poll");
     }
 }

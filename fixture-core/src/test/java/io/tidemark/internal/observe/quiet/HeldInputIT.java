@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** After {@code eventually()}, a claim that an empty topic would pass waits for the consumers that work on the test's input. */
 @Timeout(120)
-@Isolated("A long poll of another test could be that of a consumer which hangs here")
+@Isolated("A long poll is seen only while all consumers of the JVM are in a poll")
 class HeldInputIT {
     private static final String HELD = "has fetched orders-0 from offset 0, and has not polled again";
 
@@ -146,6 +146,23 @@ class HeldInputIT {
         billing.pause(billing.assignment());
 
         assertPassesWhilePolling(billing, bills(SHORT));
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(strings = {"org.apache.kafka.common.metrics.JmxReporter", ""})
+    void longPollOfAnotherConsumerDoesNotExcuseOneThatHangs(String reporters) {
+        shop.write("orders");
+        Consumer<String, String> audit = shop.receive("orders", "audit");
+        shop.receive("orders", "billing", "metric.reporters=" + reporters);
+        Future<?> poll = other.submit(() -> audit.poll(LONG));
+        try {
+            assertThatThrownBy(() -> bills(Duration.ofSeconds(3)).hasNoRecords())
+                    .hasMessageContaining("of group billing");
+        } finally {
+            audit.wakeup();
+            assertThatThrownBy(poll::get).hasCauseInstanceOf(WakeupException.class);
+        }
     }
 
     /** Without a reporter, a consumer that is in no poll looks like one in another JVM. */
