@@ -18,5 +18,5 @@ install_windows() {
     "-Dartifact=org.apache.maven:apache-maven:$windows_maven_version:zip:bin" -DoutputDirectory=. -Dmdep.overWriteReleases)
   [ -d "$WINEPREFIX/drive_c" ] || wine wineboot -i
   need x86_64-w64-mingw32-gcc gcc-mingw-w64-x86-64-win32
-  x86_64-w64-mingw32-gcc -Wall -Werror -o "$WINEPREFIX/drive_c/windows/system32/netstat.exe" "$systems/netstat.c" -liphlpapi -lws2_32
+  x86_64-w64-mingw32-gcc -Wall -Werror -o "$WINEPREFIX/drive_c/windows/system32/netstat.exe" "$systems/netstat.c" -liphlpapi -lws2_32 -lntdll
 } >&2
