@@ -144,12 +144,10 @@ public final class ClusterServices {
         return clientConfig;
     }
 
-    List<ReplicaRecord> decode(String topic, List<ReplicaRecord> records) {
-        List<ReplicaRecord> decoded = records;
+    ReplicaRecord decode(String topic, ReplicaRecord record) {
+        ReplicaRecord decoded = record;
         for (ClusterService service : running) {
-            decoded = decoded.stream()
-                    .map(record -> service.decode(topic, record))
-                    .toList();
+            decoded = service.decode(topic, decoded);
         }
         return decoded;
     }

@@ -4,6 +4,7 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.LocalClients;
 import io.tidemark.internal.observe.inspection.CoordinatorRequests;
 import io.tidemark.internal.observe.inspection.LostMarkers;
+import io.tidemark.internal.observe.inspection.ReadableLog;
 import io.tidemark.internal.observe.inspection.Selection;
 import io.tidemark.internal.observe.quiet.Backlog;
 import io.tidemark.internal.observe.quiet.ExtraWaits;
@@ -47,6 +48,14 @@ public final class ClusterWork {
         LocalClients first = new LocalClients(TestMistakes.of(cluster));
         return (LocalClients)
                 Objects.requireNonNullElse(cluster.attachments.putIfAbsent(LocalClients.class, first), first);
+    }
+
+    /**
+     * Selects the records of {@link TopicHandle#forEachRecord} in each partition, in order. Takes one settled view, and reads
+     * no record yet.
+     */
+    public static List<ReadableLog> logs(TopicHandle topic, boolean readCommitted) {
+        return topic.logs(readCommitted);
     }
 
     /** Says that an assertion has its proof since a moment, and waits only for further groups. Returns what ends that wait. */

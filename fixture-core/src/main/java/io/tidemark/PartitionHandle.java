@@ -3,6 +3,7 @@ package io.tidemark;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Readiness;
 import io.tidemark.internal.observe.inspection.PartitionInspection;
@@ -161,8 +162,17 @@ public final class PartitionHandle {
      * @throws IllegalArgumentException if the broker does not exist
      */
     public List<ReplicaRecord> recordsOn(int brokerId) {
-        settle();
-        return cluster.services().decode(topic(), inspection.recordsOn(brokerId));
+        return logOn(brokerId).toList(inspection.budget());
+    }
+
+    private RecordScan logOn(int brokerId) {
+        List<PartitionState> state = Selection.partition(topic, partition).in(settle());
+        return decoded(state.isEmpty() ? inspection.on(brokerId) : inspection.on(brokerId, state.get(0)));
+    }
+
+    private RecordScan decoded(RecordScan records) {
+        ClusterServices services = cluster.services();
+        return records.decodedBy(record -> services.decode(topic, record));
     }
 
     /**
@@ -178,10 +188,7 @@ public final class PartitionHandle {
 
     /** Passes on the records of {@link #recordsOn} one by one, so the log may be larger than the heap. */
     public void forEachRecordOn(int brokerId, Consumer<ReplicaRecord> action) {
-        settle();
-        inspection.forEachRecordOn(
-                brokerId,
-                record -> cluster.services().decode(topic, List.of(record)).forEach(action));
+        logOn(brokerId).forEach(action);
     }
 
     /**
@@ -210,7 +217,12 @@ public final class PartitionHandle {
 
     private List<ReplicaRecord> readableRecords(boolean readCommitted) {
         ClusterWork.localClients(cluster).noteUse(topic);
-        return cluster.services().decode(topic, inspection.readableRecords(readable(), readCommitted));
+        return readable(snapshot(), readCommitted).toList(inspection.budget());
+    }
+
+    /** Selects the records that a consumer can read in a settled state. */
+    RecordScan readable(PartitionState state, boolean readCommitted) {
+        return decoded(inspection.readable(cluster.settling().readable(state), readCommitted));
     }
 
     /**

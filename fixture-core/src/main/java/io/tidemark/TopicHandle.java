@@ -1,11 +1,11 @@
 package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.content.records.HeapBudget;
 import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Readiness;
-import io.tidemark.internal.observe.inspection.PartitionInspection;
+import io.tidemark.internal.observe.inspection.ReadableLog;
 import io.tidemark.internal.observe.inspection.Selection;
 import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.internal.support.names.MissingName;
@@ -13,9 +13,9 @@ import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
@@ -113,8 +113,9 @@ public final class TopicHandle {
 
     private List<ReplicaRecord> readableRecords(boolean readCommitted) {
         List<ReplicaRecord> records = new ArrayList<>();
-        forEachRecord(readCommitted, (record, partition) -> records.add(record));
-        return List.copyOf(records);
+        HeapBudget budget = new HeapBudget("The records of " + name, "Read them one by one with forEachRecord");
+        logs(readCommitted).forEach(log -> records.addAll(log.records().toList(budget)));
+        return Collections.unmodifiableList(records);
     }
 
     /**
@@ -125,16 +126,19 @@ public final class TopicHandle {
      * @throws IllegalStateException if a partition has no leader
      */
     public List<PartitionState> forEachRecord(boolean readCommitted, ObjIntConsumer<ReplicaRecord> action) {
-        ClusterWork.localClients(cluster).noteUse(name);
-        List<PartitionState> states = snapshot();
-        for (PartitionState state : states) {
-            Consumer<ReplicaRecord> take = record -> cluster.services()
-                    .decode(name, List.of(record))
-                    .forEach(decoded -> action.accept(decoded, state.partition()));
-            new PartitionInspection(cluster.members(), new TopicPartition(name, state.partition()))
-                    .forEachReadable(cluster.settling().readable(state), readCommitted, take);
+        List<ReadableLog> logs = logs(readCommitted);
+        for (ReadableLog log : logs) {
+            log.records().forEach(record -> action.accept(record, log.state().partition()));
         }
-        return states;
+        return logs.stream().map(ReadableLog::state).toList();
+    }
+
+    List<ReadableLog> logs(boolean readCommitted) {
+        ClusterWork.localClients(cluster).noteUse(name);
+        return snapshot().stream()
+                .map(state -> new ReadableLog(
+                        state, new PartitionHandle(cluster, name, state.partition()).readable(state, readCommitted)))
+                .toList();
     }
 
     /**

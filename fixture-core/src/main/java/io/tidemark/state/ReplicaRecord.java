@@ -108,7 +108,9 @@ public final class ReplicaRecord {
     }
 
     public ReplicaRecord withOutcome(TransactionOutcome outcome) {
-        return new ReplicaRecord(this, outcome, decodedKey, decodedValue, decodingProblem);
+        return outcome == transactionOutcome
+                ? this
+                : new ReplicaRecord(this, outcome, decodedKey, decodedValue, decodingProblem);
     }
 
     /** Returns this record with the texts of its key and value. Null stands for data without a schema. */

@@ -8,7 +8,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -19,26 +19,38 @@ final class SegmentWalk {
     private static final String SWAP = ".swap";
 
     private final Path folder;
-    private final Consumer<RecordBatch> take;
+    private final long fromOffset;
+    private final Predicate<RecordBatch> take;
+    private boolean wantsMore = true;
     private long nextOffset = Long.MIN_VALUE;
     /** Batches below this offset were read from another file. It moves only where files can overlap, so that damage shows. */
     private long resumeOffset = Long.MIN_VALUE;
 
-    SegmentWalk(Path folder, Consumer<RecordBatch> take) {
+    SegmentWalk(Path folder, long fromOffset, Predicate<RecordBatch> take) {
         this.folder = folder;
+        this.fromOffset = fromOffset;
         this.take = take;
     }
 
     void run() {
-        while (!readToEnd(stableList())) {
-            resumeOffset = nextOffset;
+        // Most logs are one small segment. A reader that finds all it wants there needs no listing, which costs more
+        // than the read.
+        Path first = ReplicaFiles.segment(folder, 0);
+        long firstBytes = fromOffset < 0 ? 0 : first.toFile().length();
+        if (firstBytes > 0 && firstBytes <= SegmentFile.CHUNK_BYTES) {
+            SegmentFile.read(first, fromOffset, this::pass);
         }
+        do {
+            resumeOffset = nextOffset;
+        } while (wantsMore && !readToEnd(stableList()));
     }
 
     /** Returns false if a segment has gone, whose records may now be in an earlier file. */
     private boolean readToEnd(List<Path> segments) {
-        for (Path segment : segments.subList(firstUnread(segments), segments.size())) {
-            if (!ReplicaFiles.forEachBatchOf(segment, this::pass) && !Files.isSymbolicLink(segment)) {
+        long startOffset = Math.max(fromOffset, resumeOffset);
+        for (int i = segmentWith(startOffset, segments); wantsMore && i < segments.size(); i++) {
+            Path segment = segments.get(i);
+            if (!SegmentFile.read(segment, startOffset, this::pass) && !Files.isSymbolicLink(segment)) {
                 return false;
             }
             if (segment.toString().endsWith(SWAP)) {
@@ -48,21 +60,21 @@ final class SegmentWalk {
         return true;
     }
 
-    private int firstUnread(List<Path> segments) {
+    private int segmentWith(long offset, List<Path> segments) {
+        Path named = ReplicaFiles.segment(folder, Math.max(offset, 0));
         int first = 0;
-        while (resumeOffset > 0
-                && first + 1 < segments.size()
-                && segments.get(first + 1).compareTo(ReplicaFiles.segment(folder, resumeOffset)) <= 0) {
+        while (first + 1 < segments.size() && segments.get(first + 1).compareTo(named) <= 0) {
             first++;
         }
         return first;
     }
 
-    private void pass(RecordBatch batch) {
-        if (batch.baseOffset() >= resumeOffset) {
+    private boolean pass(RecordBatch batch) {
+        if (batch.baseOffset() >= resumeOffset && batch.nextOffset() > fromOffset) {
             nextOffset = batch.nextOffset();
-            take.accept(batch);
+            wantsMore = take.test(batch);
         }
+        return wantsMore;
     }
 
     /** A listing can miss a file that is renamed meanwhile, so a second one has to confirm it. */

@@ -37,8 +37,10 @@ public record UnforcedTail(Path folder, TopicPartition partition, FlushPolicy po
         requireLosable(fromOffset);
         Path segment = ReplicaFiles.segment(folder, lastBaseOffset());
         AtomicLong keptBytes = new AtomicLong();
-        boolean exists = ReplicaFiles.forEachBatchOf(
-                segment, batch -> keptBytes.addAndGet(batch.nextOffset() <= fromOffset ? batch.sizeInBytes() : 0));
+        boolean exists = SegmentFile.read(segment, BatchSource.START, batch -> {
+            keptBytes.addAndGet(batch.nextOffset() <= fromOffset ? batch.sizeInBytes() : 0);
+            return true;
+        });
         if (exists) {
             try (FileChannel channel = FileChannel.open(segment, StandardOpenOption.WRITE)) {
                 BusyFiles.retry(() -> channel.truncate(keptBytes.get()));

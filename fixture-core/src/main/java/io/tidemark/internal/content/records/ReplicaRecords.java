@@ -7,6 +7,7 @@ import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Copies records out of the buffers of their batches, and reads their keys and values as texts. */
@@ -15,18 +16,41 @@ public final class ReplicaRecords {
 
     /** Returns a copy of a record of a batch. Its transaction, if it has one, counts as open. */
     public static ReplicaRecord of(RecordBatch batch, LogRecord record) {
-        ReplicaRecord copy = new ReplicaRecord(
+        return of(batch, record, batch.isTransactional() ? TransactionOutcome.OPEN : TransactionOutcome.PLAIN);
+    }
+
+    /** Returns a copy of a record of a batch whose outcome is known. */
+    public static ReplicaRecord of(RecordBatch batch, LogRecord record, TransactionOutcome outcome) {
+        return copy(batch, record, bytes(record.value())).withOutcome(outcome);
+    }
+
+    /** Returns a copy whose value is null. */
+    public static ReplicaRecord withoutValue(RecordBatch batch, LogRecord record, TransactionOutcome outcome) {
+        return copy(batch, record, null).withOutcome(outcome);
+    }
+
+    private static ReplicaRecord copy(RecordBatch batch, LogRecord record, byte @Nullable [] value) {
+        return new ReplicaRecord(
                 record.offset(),
                 batch.partitionLeaderEpoch(),
                 record.timestamp(),
                 batch.producerId(),
                 batch.producerEpoch(),
                 bytes(record.key()),
-                bytes(record.value()),
-                record.headers().stream()
-                        .map(header -> new ReplicaRecord.Header(header.key(), header.value()))
-                        .toList());
-        return batch.isTransactional() ? copy.withOutcome(TransactionOutcome.OPEN) : copy;
+                value,
+                headers(record.headers()));
+    }
+
+    private static List<ReplicaRecord.Header> headers(List<LogRecord.Header> headers) {
+        if (headers.isEmpty()) {
+            return List.of();
+        }
+        ReplicaRecord.Header[] copies = new ReplicaRecord.Header[headers.size()];
+        for (int i = 0; i < copies.length; i++) {
+            copies[i] = new ReplicaRecord.Header(
+                    headers.get(i).key(), headers.get(i).value());
+        }
+        return List.of(copies);
     }
 
     /** Returns the {@linkplain RecordText exact text} of the key, or its JSON if the schema registry decodes it. */

@@ -38,7 +38,10 @@ final class InheritedRecords {
         int leader = state.leader().orElseThrow();
         PartitionInspection logs = new PartitionInspection(nodes, new TopicPartition(state.topic(), state.partition()));
         if (end > highWatermark) {
-            end = Math.min(end, logs.endBeforeLeaderEpoch(leader, state.leaderEpoch()));
+            end = Math.min(
+                    end,
+                    PartitionInspection.endBeforeLeaderEpoch(
+                            logs.on(leader, state).from(highWatermark), state.leaderEpoch()));
         }
         for (int id : complete) {
             if (end > highWatermark
@@ -56,10 +59,13 @@ final class InheritedRecords {
             return state;
         }
         AtomicLong stable = new AtomicLong(end);
-        logs.forEachRecordOn(leader, record -> {
+        // No transaction is open below the last stable offset, unless the log start offset has pushed that ahead.
+        long fromOffset = logs.lastStableOffset(state) > logs.logStartOffset(state) ? logs.lastStableOffset(state) : 0;
+        logs.on(leader, state).from(fromOffset).below(end).forEachWhile(record -> {
             if (record.transactionOutcome() == TransactionOutcome.OPEN) {
-                stable.accumulateAndGet(record.offset(), Math::min);
+                stable.set(record.offset());
             }
+            return record.transactionOutcome() != TransactionOutcome.OPEN;
         });
         return with(state, end, stable.get());
     }

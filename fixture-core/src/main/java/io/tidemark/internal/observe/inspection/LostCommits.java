@@ -80,26 +80,26 @@ public final class LostCommits {
             int committedLeaderEpoch,
             Supplier<Readers> known) {
         if (committedLeaderEpoch >= 0) {
-            return Math.min(offset, endOf(nodes, partition, committedLeaderEpoch));
+            return endOf(nodes, partition, committedLeaderEpoch, offset);
         }
         Readers readers = known.get();
         int leaderEpoch = readers.leaderEpochOfCommit(partition, offset);
         long start =
                 Math.min(offset, readers.resetSinceCommit(partition, offset).orElse(offset));
         if (leaderEpoch >= 0 && leaderEpoch < partition.leaderEpoch()) {
-            return Math.min(start, endOf(nodes, partition, leaderEpoch));
+            return endOf(nodes, partition, leaderEpoch, start);
         }
         return isBeyondEnd(nodes, partition, offset) && !readers.resetsToEnd(partition)
                 ? partition.logStartOffset().orElse(0)
                 : start;
     }
 
-    /** Returns where a leader epoch ends in the leader's log. The current one has no end. */
-    private static long endOf(ClusterNodes nodes, PartitionState partition, int leaderEpoch) {
+    /** Returns where a leader epoch ends in the leader's log, but at most {@code maxOffset}. The current one has no end. */
+    private static long endOf(ClusterNodes nodes, PartitionState partition, int leaderEpoch, long maxOffset) {
         return leaderEpoch >= partition.leaderEpoch()
-                ? Long.MAX_VALUE
+                ? maxOffset
                 : new PartitionInspection(nodes, new TopicPartition(partition.topic(), partition.partition()))
-                        .endBeforeLeaderEpoch(partition.leader().orElseThrow(), leaderEpoch + 1);
+                        .endBeforeLeaderEpoch(partition, leaderEpoch + 1, maxOffset);
     }
 
     /** The log may have grown since its state was read, so its batches decide. */
@@ -108,6 +108,6 @@ public final class LostCommits {
         return offset > partition.logEndOffset(leader).orElse(0)
                 && offset
                         > new PartitionInspection(nodes, new TopicPartition(partition.topic(), partition.partition()))
-                                .endBeforeLeaderEpoch(leader, Integer.MAX_VALUE);
+                                .endBeforeLeaderEpoch(partition, Integer.MAX_VALUE, offset);
     }
 }

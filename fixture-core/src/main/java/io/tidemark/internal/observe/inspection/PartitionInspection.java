@@ -6,8 +6,10 @@ import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
+import io.tidemark.internal.content.files.BatchSource;
 import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.content.files.ReplicaFiles;
+import io.tidemark.internal.content.records.HeapBudget;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.state.NodeState;
@@ -23,8 +25,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Reads the state, the records and the producers of a partition. Records come from the files of the brokers.
@@ -64,25 +68,49 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
         return nodes.broker(brokerId).readableFolder(partition.toString());
     }
 
-    /** Returns all records in the log of one broker, committed or not, without transaction markers. */
+    /** Selects all records in the log of one broker, committed or not. Takes a view of the cluster. */
+    public RecordScan on(int brokerId) {
+        return RecordScan.of(batchesOn(brokerId));
+    }
+
+    /** Selects the records of {@link #on(int)} for a caller that has the state of the partition. Takes no view. */
+    public RecordScan on(int brokerId, PartitionState state) {
+        return RecordScan.of(batchesOn(brokerId, state));
+    }
+
+    /** Selects the records that a consumer can read in a state. Takes no view. */
+    public RecordScan readable(PartitionState state, boolean readCommitted) {
+        long endOffset = readCommitted ? lastStableOffset(state) : highWatermark(state);
+        RecordScan all = on(state.leader().orElseThrow(), state)
+                .from(logStartOffset(state))
+                .below(endOffset);
+        return readCommitted ? all.without(TransactionOutcome.ABORTED).without(TransactionOutcome.OPEN) : all;
+    }
+
+    /** Returns the records of {@link #on(int)} as a list. */
     public List<ReplicaRecord> recordsOn(int brokerId) {
-        return ReplicaFiles.records(batchesOn(brokerId));
+        return on(brokerId).toList(budget());
     }
 
-    /** Passes on the records of {@link #recordsOn} without keeping them in memory. */
+    /** Returns the limit for a list of the records of this partition. */
+    public HeapBudget budget() {
+        return new HeapBudget("The records of " + partition, "Read them one by one with forEachRecordOn");
+    }
+
+    /** Passes on the records of {@link #on(int)}. */
     public void forEachRecordOn(int brokerId, Consumer<ReplicaRecord> take) {
-        RecordScan.forEach(batchesOn(brokerId), take);
+        on(brokerId).forEach(take);
     }
 
-    /** Passes on the batches in the log of one broker, as {@link RecordScan#forEachBatch} does. */
+    /** Passes on the batches of {@link #on(int)}. */
     public void forEachBatchOn(int brokerId, BiConsumer<RecordBatch, TransactionOutcome> take) {
-        RecordScan.forEachBatch(batchesOn(brokerId), take);
+        on(brokerId).forEachBatch(take);
     }
 
     /** Returns the transaction markers in the log of one broker. */
     public List<TransactionMarker> markersOn(int brokerId) {
         List<TransactionMarker> markers = new ArrayList<>();
-        batchesOn(brokerId).accept(batch -> {
+        batchesOn(brokerId).forEach(batch -> {
             EndTransactionMarker marker = EndTransactionMarker.of(batch);
             if (marker != null) {
                 markers.add(new TransactionMarker(
@@ -95,19 +123,40 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
         return List.copyOf(markers);
     }
 
-    private Consumer<Consumer<RecordBatch>> batchesOn(int brokerId) {
-        Node broker = nodes.broker(brokerId);
+    private BatchSource batchesOn(int brokerId) {
+        return batchesOn(nodes.broker(brokerId), this::isOfEarlierTopic);
+    }
+
+    /** A broker that has reported its replica in this state has the folder of this topic, and not that of an earlier one. */
+    private BatchSource batchesOn(int brokerId, PartitionState state) {
+        return batchesOn(
+                nodes.broker(brokerId),
+                folder -> state.logEndOffset(brokerId).isEmpty()
+                        && ReplicaFiles.topicId(folder)
+                                .filter(id -> !id.toString().equals(state.topicId()))
+                                .isPresent());
+    }
+
+    /** Opens the log at the first read, because some backends have to copy it. */
+    private BatchSource batchesOn(Node broker, Predicate<Path> isOfEarlierTopic) {
+        AtomicReference<BatchSource> opened = new AtomicReference<>();
+        return (fromOffset, take) -> opened.updateAndGet(
+                        known -> known != null ? known : open(broker, isOfEarlierTopic))
+                .read(fromOffset, take);
+    }
+
+    private BatchSource open(Node broker, Predicate<Path> isOfEarlierTopic) {
         if (broker.hasTiers() && broker.state() == NodeState.RUNNING && !InternalTopics.contains(partition.topic())) {
-            return new TierInspection(broker, partition)::forEachBatch;
+            return new TierInspection(broker, partition)::read;
         }
         Path folder = broker.recordsOf(partition);
-        if (isOfEarlierTopic(folder)) {
-            return take -> {};
+        if (isOfEarlierTopic.test(folder)) {
+            return (fromOffset, take) -> {};
         }
         // A power loss may have torn the log, which the next start cuts there.
         return broker.state() == NodeState.KILLED && !broker.hasFlippedBit()
-                ? take -> ReplicaFiles.forEachIntactBatch(folder, take)
-                : take -> ReplicaFiles.forEachBatch(folder, take);
+                ? ReplicaFiles.intactBatches(folder)
+                : ReplicaFiles.batches(folder);
     }
 
     /**
@@ -126,44 +175,42 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
         return readableRecords(state(), false);
     }
 
-    /** Returns the records that a consumer can read in a state. */
+    /** Returns the {@link #readable} records as a list. */
     public List<ReplicaRecord> readableRecords(PartitionState state, boolean readCommitted) {
-        List<ReplicaRecord> records = new ArrayList<>();
-        forEachReadable(state, readCommitted, records::add);
-        return List.copyOf(records);
+        return readable(state, readCommitted).toList(budget());
     }
 
-    /** Passes on the records of {@link #readableRecords} without keeping them in memory. */
+    /** Passes on the {@link #readable} records. */
     public void forEachReadable(PartitionState state, boolean readCommitted, Consumer<ReplicaRecord> take) {
-        long endOffset = readCommitted ? lastStableOffset(state) : highWatermark(state);
-        long startOffset = logStartOffset(state);
-        forEachRecordOn(state.leader().orElseThrow(), record -> {
-            if (record.offset() >= startOffset
-                    && record.offset() < endOffset
-                    && (!readCommitted || ReplicaFiles.isCommitted(record))) {
-                take.accept(record);
-            }
-        });
+        readable(state, readCommitted).forEach(take);
     }
 
-    /** Returns the offset after the last batch that a broker has of earlier leader epochs. */
-    long endBeforeLeaderEpoch(int brokerId, int leaderEpoch) {
+    /** Returns the offset after the last batch that the leader has of earlier leader epochs, but at most {@code maxOffset}. */
+    long endBeforeLeaderEpoch(PartitionState state, int leaderEpoch, long maxOffset) {
+        RecordScan log = on(state.leader().orElseThrow(), state);
+        // Leader epochs rise along the log, so the batch just below the limit usually decides.
+        long end = endBeforeLeaderEpoch(log.from(maxOffset - 1).below(maxOffset), leaderEpoch);
+        return Math.min(maxOffset, end > 0 ? end : endBeforeLeaderEpoch(log, leaderEpoch));
+    }
+
+    /** Returns that offset among the selected batches; 0 if none is of an earlier leader epoch. */
+    static long endBeforeLeaderEpoch(RecordScan log, int leaderEpoch) {
         AtomicLong end = new AtomicLong();
-        batchesOn(brokerId).accept(batch -> {
+        log.forEachBatchWhile((batch, outcome) -> {
             if (batch.partitionLeaderEpoch() < leaderEpoch) {
                 end.set(batch.nextOffset());
             }
+            return batch.partitionLeaderEpoch() < leaderEpoch;
         });
         return end.get();
     }
 
     /** Returns the number of records that a group with the given committed offset still has to read. */
     public long lagFrom(PartitionState state, long committedOffset) {
-        highWatermark(state);
-        AtomicLong lag = new AtomicLong();
-        forEachRecordOn(
-                state.leader().orElseThrow(), record -> lag.addAndGet(state.lag(List.of(record), committedOffset)));
-        return lag.get();
+        return readable(state, false)
+                .from(committedOffset)
+                .without(TransactionOutcome.ABORTED)
+                .count();
     }
 
     /** Returns the producers that the leader knows; empty if no leader answers. */

@@ -8,14 +8,16 @@ import io.tidemark.broker.record.RecordBatches;
 import io.tidemark.broker.types.TierSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.content.files.BatchSource;
 import io.tidemark.internal.content.files.ReplicaFiles;
 import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.internal.nodes.node.Readiness;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Inspects and moves the segments of a tiered partition on one running broker. Thread-safe. */
 public record TierInspection(Node broker, TopicPartition partition) {
@@ -28,18 +30,21 @@ public record TierInspection(Node broker, TopicPartition partition) {
                 .flatMap(reply -> reply);
     }
 
-    /** Passes on the batches of the replica in both tiers, in order. */
-    void forEachBatch(Consumer<RecordBatch> take) {
+    /** Reads the batches of the replica in both tiers, as a {@link BatchSource}. */
+    void read(long fromOffset, Predicate<RecordBatch> take) {
+        BatchSource local = ReplicaFiles.batches(broker.recordsOf(partition));
         if (move(0, 0).isEmpty()) {
-            ReplicaFiles.forEachBatch(broker.recordsOf(partition), take);
+            local.read(fromOffset, take);
             return;
         }
-        AtomicLong endOffset = new AtomicLong();
-        Consumer<RecordBatch> once = batch -> {
-            if (batch.nextOffset() > endOffset.get()) {
+        AtomicLong endOffset = new AtomicLong(Math.max(fromOffset, 0));
+        AtomicBoolean wantsMore = new AtomicBoolean(true);
+        Predicate<RecordBatch> once = batch -> {
+            if (wantsMore.get() && batch.nextOffset() > endOffset.get()) {
                 endOffset.set(batch.nextOffset());
-                take.accept(batch);
+                wantsMore.set(take.test(batch));
             }
+            return wantsMore.get();
         };
         Runnable fillGap = () -> Readiness.awaitNothing(
                 broker::requireNoHalt,
@@ -47,17 +52,19 @@ public record TierInspection(Node broker, TopicPartition partition) {
                 "The records of " + partition + " on " + broker + " are not complete",
                 broker.timeout().toMillis());
         // A segment may leave the disk at any time, so each gap is filled from remote storage.
-        ReplicaFiles.forEachBatch(broker.recordsOf(partition), batch -> {
+        local.read(fromOffset, batch -> {
             if (batch.baseOffset() > endOffset.get()) {
                 fillGap.run();
             }
-            once.accept(batch);
+            return once.test(batch);
         });
-        fillGap.run();
+        if (wantsMore.get()) {
+            fillGap.run();
+        }
     }
 
     /** Passes on the batches from an offset up to the first local segment, and returns what is missing. */
-    private List<String> readRemote(long fromOffset, Consumer<RecordBatch> take) {
+    private List<String> readRemote(long fromOffset, Predicate<RecordBatch> take) {
         TierSnapshot tiers = move(0, 0).orElse(null);
         if (tiers == null) {
             return List.of();
@@ -79,7 +86,9 @@ public record TierInspection(Node broker, TopicPartition partition) {
                 return List.of("offset " + next + ", which cannot be read from remote storage: " + tiers);
             }
             for (RecordBatch batch : RecordBatches.of(Unpooled.wrappedBuffer(read.get()))) {
-                take.accept(batch);
+                if (!take.test(batch)) {
+                    return List.of();
+                }
                 next = batch.nextOffset();
             }
         }
