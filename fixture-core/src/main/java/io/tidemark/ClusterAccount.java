@@ -51,7 +51,7 @@ public final class ClusterAccount {
     public static AccountKeeper keeperOf(Cluster cluster) {
         if (!cluster.isClosed()) {
             // A node in another process sends its state after its earlier events.
-            cluster.view();
+            cluster.members().viewOfMetadata();
         }
         return cluster.journal().account();
     }

@@ -4,6 +4,7 @@ import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Readiness;
 import io.tidemark.internal.observe.inspection.GroupInspection;
 import io.tidemark.internal.observe.inspection.ReadPositions;
@@ -76,8 +77,8 @@ public final class GroupHandle {
 
     /** Returns the current state of the group, or an empty result if no running broker knows it. */
     public Optional<GroupState> snapshotIfPresent() {
-        settle();
-        return GroupInspection.of(cluster.members(), groupId);
+        ClusterView view = cluster.settling().await(Selection.storing(InternalTopics.CONSUMER_OFFSETS, groupId));
+        return GroupInspection.of(cluster.members(), view, groupId);
     }
 
     /** Returns the partition that stores the group, if there is one, when its load and its markers are no longer under way. */

@@ -239,7 +239,7 @@ public abstract sealed class InspectableCluster permits Cluster {
      * @throws IllegalStateException if no node answers
      */
     public List<String> topics() {
-        return view().topics();
+        return members().viewOfMetadata().topics();
     }
 
     /** Returns the ids of all groups that running brokers coordinate, in alphabetical order. */
@@ -290,7 +290,7 @@ public abstract sealed class InspectableCluster permits Cluster {
      * @throws ClusterException if a node has not done so in time; the message names it
      */
     public long awaitMetadata(Duration timeout) {
-        MetadataReport newest = view().metadata();
+        MetadataReport newest = members().viewOfMetadata().metadata();
         long offset = newest == null ? -1 : newest.lastOffset();
         awaitMetadata(offset, timeout);
         return offset;
@@ -350,7 +350,8 @@ public abstract sealed class InspectableCluster permits Cluster {
      * @throws ClusterException if this does not happen in time; the message says what is missing
      */
     public void awaitHealthy(Duration timeout) {
-        Readiness.await(members(), members().brokerIds(), view().allTopics(), timeout.toMillis());
+        Readiness.await(
+                members(), members().brokerIds(), members().viewOfMetadata().allTopics(), timeout.toMillis());
     }
 
     /**

@@ -274,7 +274,17 @@ public final class Broker {
      * node, the future completes only after {@link #resume}.
      */
     public CompletableFuture<NodeSnapshot> snapshot() {
-        return ask((running, answer) -> answer.complete(running.snapshot()));
+        return snapshot(null, -1);
+    }
+
+    /**
+     * Takes a {@link #snapshot()} with only some of the replicas.
+     *
+     * @param topic null for all topics
+     * @param partition the number of the topic's only partition that is wanted; negative for all
+     */
+    public CompletableFuture<NodeSnapshot> snapshot(@Nullable String topic, int partition) {
+        return ask((running, answer) -> answer.complete(running.snapshot(topic, partition)));
     }
 
     /**

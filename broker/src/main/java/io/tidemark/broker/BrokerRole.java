@@ -50,8 +50,8 @@ import io.tidemark.broker.verification.VerificationSettings;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -227,8 +227,8 @@ final class BrokerRole {
         return quorum.lifecycle().brokerEpoch();
     }
 
-    NodeSnapshot snapshot() {
-        SortedMap<TopicPartition, ReplicaSnapshot> replicas = partitions.snapshots();
+    NodeSnapshot snapshot(@Nullable String topic, int partition) {
+        Map<TopicPartition, ReplicaSnapshot> replicas = partitions.snapshots(topic, partition);
         replicas.replaceAll((name, replica) ->
                 replica.isLeader() && isLoading(name, replica.leaderEpoch()) ? replica.whileLoading() : replica);
         return new NodeSnapshot(context.config().nodeId(), quorum.metadata().image(), replicas);

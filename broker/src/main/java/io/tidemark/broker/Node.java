@@ -277,9 +277,10 @@ final class Node {
         return controller;
     }
 
-    NodeSnapshot snapshot() {
-        NodeSnapshot snapshot =
-                broker != null ? broker.snapshot() : new NodeSnapshot(config.nodeId(), image(), Map.of());
+    NodeSnapshot snapshot(@Nullable String topic, int partition) {
+        NodeSnapshot snapshot = broker != null
+                ? broker.snapshot(topic, partition)
+                : new NodeSnapshot(config.nodeId(), image(), Map.of());
         return controller == null
                 ? snapshot
                 : new NodeSnapshot(

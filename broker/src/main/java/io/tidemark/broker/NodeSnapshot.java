@@ -5,7 +5,6 @@ import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.broker.types.TopicPartition;
 import java.util.Collections;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nodeId the node's id
  * @param metadata the metadata image that the node has applied
- * @param partitions every replica that the node hosts
+ * @param partitions the replicas that were asked for, in no order; nobody changes the given map afterwards
  * @param controllerEpoch the epoch in which the node considers itself the active controller, else -1
  */
 @org.jetbrains.annotations.ApiStatus.Internal
@@ -25,7 +24,7 @@ public record NodeSnapshot(
     }
 
     public NodeSnapshot {
-        partitions = Collections.unmodifiableMap(new TreeMap<>(partitions));
+        partitions = Collections.unmodifiableMap(partitions);
     }
 
     /** Returns the node's replica of a partition, or null if it hosts none. */

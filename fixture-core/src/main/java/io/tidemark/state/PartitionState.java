@@ -3,6 +3,7 @@ package io.tidemark.state;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.ReplicaSnapshot;
+import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -45,9 +46,15 @@ public record PartitionState(
         long metadataOffset,
         long seed) {
     public PartitionState {
-        isr = isr.stream().sorted().toList();
-        elr = elr.stream().sorted().toList();
+        isr = sorted(isr);
+        elr = sorted(elr);
         replicas = List.copyOf(replicas);
+    }
+
+    private static List<Integer> sorted(List<Integer> brokerIds) {
+        Integer[] sorted = brokerIds.toArray(new Integer[0]);
+        Arrays.sort(sorted);
+        return List.of(sorted);
     }
 
     /**

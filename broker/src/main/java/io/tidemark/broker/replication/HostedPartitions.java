@@ -244,8 +244,29 @@ public final class HostedPartitions implements MetadataListener {
 
     /** Returns snapshots of all replicas, sorted by topic and partition number. */
     public SortedMap<TopicPartition, ReplicaSnapshot> snapshots() {
-        SortedMap<TopicPartition, ReplicaSnapshot> snapshots = new TreeMap<>();
-        partitions.forEach((name, partition) -> snapshots.put(name, snapshot(partition)));
+        return new TreeMap<>(snapshots(null, -1));
+    }
+
+    /**
+     * Returns snapshots of some replicas, in no order.
+     *
+     * @param topic null for all topics
+     * @param number the number of the topic's only partition that is wanted; negative for all
+     */
+    public Map<TopicPartition, ReplicaSnapshot> snapshots(@Nullable String topic, int number) {
+        Map<TopicPartition, ReplicaSnapshot> snapshots = new HashMap<>();
+        if (topic != null && number >= 0) {
+            HostedPartition only = partitions.get(new TopicPartition(topic, number));
+            if (only != null) {
+                snapshots.put(only.topicPartition(), snapshot(only));
+            }
+            return snapshots;
+        }
+        for (Map.Entry<TopicPartition, HostedPartition> hosted : partitions.entrySet()) {
+            if (topic == null || topic.equals(hosted.getKey().topic())) {
+                snapshots.put(hosted.getKey(), snapshot(hosted.getValue()));
+            }
+        }
         return snapshots;
     }
 

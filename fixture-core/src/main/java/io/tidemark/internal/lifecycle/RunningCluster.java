@@ -4,6 +4,7 @@ import io.tidemark.backend.Capability;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.PluginConfigs;
 import io.tidemark.broker.config.TieringConfigs;
+import io.tidemark.broker.faults.control.BrokerCommand.TakeSnapshot;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Resource;
 import io.tidemark.broker.faults.control.NodeReport;
@@ -106,7 +107,10 @@ public final class RunningCluster {
         this.layout = new ClusterLayout(spec, declaredLayout, clusterId, files, security);
         this.nodes = new ClusterNodes(
                 existing == null ? layout::voterIds : existing::voterIds,
-                this::view,
+                wanted -> {
+                    requireOpen();
+                    return currentView(wanted);
+                },
                 spec.startTimeout(),
                 control::isCut);
         control.watchHalts(nodes);
@@ -184,7 +188,7 @@ public final class RunningCluster {
         declared = topics.named(spec.topics());
         requireNew(declared);
         topics.create(declared.stream().filter(topic -> !takeOver(topic)).toList(), timeoutMs());
-        MetadataReport metadata = Objects.requireNonNull(view().metadata());
+        MetadataReport metadata = Objects.requireNonNull(nodes.viewOfMetadata().metadata());
         firstConfigs = metadata.configs();
         if (existing == null) {
             firstFeatures = FeatureLevels.of(nodes);
@@ -211,7 +215,8 @@ public final class RunningCluster {
 
     /** Returns those of the topics that any broker knows. */
     private List<String> known(List<String> names) {
-        Collection<NodeReport> reports = currentView().snapshots().values();
+        Collection<NodeReport> reports =
+                currentView(new TakeSnapshot()).snapshots().values();
         return names.stream()
                 .filter(name ->
                         reports.stream().anyMatch(report -> report.metadata().topic(name) != null))
@@ -260,17 +265,16 @@ public final class RunningCluster {
 
     /** Returns true if a declared topic already exists in the data that the cluster started with. */
     private boolean takeOver(TopicSpec topic) {
-        return spec.source() != null && view().hasTopic(Objects.requireNonNull(topic.name()));
+        return spec.source() != null && nodes.viewOfMetadata().hasTopic(Objects.requireNonNull(topic.name()));
     }
 
     /** Returns the current state of all nodes. */
     public ClusterView view() {
-        requireOpen();
-        return currentView();
+        return nodes.view();
     }
 
-    private ClusterView currentView() {
-        return ClusterView.of(nodes.all(), controllerConfig(), spec.seed());
+    private ClusterView currentView(TakeSnapshot wanted) {
+        return ClusterView.of(nodes.all(), wanted, controllerConfig(), spec.seed());
     }
 
     /** Returns the static configs of the controllers, which a restart may have changed. */
@@ -386,7 +390,7 @@ public final class RunningCluster {
                 || !shortMs.equals(controllerConfig().get(name))) {
             return null;
         }
-        MetadataReport metadata = currentView().metadata();
+        MetadataReport metadata = currentView(new TakeSnapshot()).metadata();
         return metadata == null || !metadata.isActive(broker.id())
                 ? null
                 : new SessionKeeper(
@@ -502,7 +506,8 @@ public final class RunningCluster {
         createAccess();
         Readiness.awaitNewestMetadata(nodes);
         control.journal().forgetHistories();
-        faultLog.beginAfter(Objects.requireNonNull(view().metadata()).lastOffset());
+        faultLog.beginAfter(
+                Objects.requireNonNull(nodes.viewOfMetadata().metadata()).lastOffset());
         refusals.forEach(refusal -> faultLog.warn("cluster", refusal));
     }
 

@@ -138,7 +138,7 @@ public final class TransactionRequests {
             Function<R, ErrorCode> error,
             String task) {
         return until(
-                () -> nodes.view()
+                () -> nodes.view(partition.topic(), partition.partition())
                         .partition(partition.topic(), partition.partition())
                         .leader()
                         .orElse(-1),
@@ -262,7 +262,7 @@ public final class TransactionRequests {
     }
 
     private Uuid topicId(String name) {
-        MetadataReport metadata = nodes.view().metadata();
+        MetadataReport metadata = nodes.viewOfMetadata().metadata();
         Topic topic = metadata == null ? null : metadata.topic(name);
         if (topic == null) {
             throw new IllegalArgumentException("Topic [" + name + "] does not exist");

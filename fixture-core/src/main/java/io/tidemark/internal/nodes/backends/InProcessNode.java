@@ -115,7 +115,12 @@ final class InProcessNode implements BackendNode, ControlledNode {
 
     @Override
     public CompletableFuture<NodeReport> report() {
-        return broker.snapshot().thenApply(this::report);
+        return report(null, -1);
+    }
+
+    @Override
+    public CompletableFuture<NodeReport> report(@Nullable String topic, int partition) {
+        return broker.snapshot(topic, partition).thenApply(this::report);
     }
 
     private NodeReport report(NodeSnapshot snapshot) {

@@ -1,5 +1,6 @@
 package io.tidemark.internal.nodes.node;
 
+import io.tidemark.broker.faults.control.BrokerCommand.TakeSnapshot;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.quorum.ControllerErrors;
 import io.tidemark.errors.ClusterException;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -23,7 +25,7 @@ public final class ClusterNodes implements HaltCheck {
             Comparator.<Node, Boolean>comparing(node -> !node.isBroker()).thenComparing(Node::id);
 
     private final Supplier<List<Integer>> voterIds;
-    private final Supplier<ClusterView> look;
+    private final Function<TakeSnapshot, ClusterView> look;
     private final Duration timeout;
     private final BiPredicate<Integer, Integer> isCut;
     private volatile List<Node> all = List.of();
@@ -34,7 +36,7 @@ public final class ClusterNodes implements HaltCheck {
      */
     public ClusterNodes(
             Supplier<List<Integer>> voterIds,
-            Supplier<ClusterView> look,
+            Function<TakeSnapshot, ClusterView> look,
             Duration timeout,
             BiPredicate<Integer, Integer> isCut) {
         this.voterIds = voterIds;
@@ -45,7 +47,22 @@ public final class ClusterNodes implements HaltCheck {
 
     /** Returns the current state of all nodes. */
     public ClusterView view() {
-        return look.get();
+        return look.apply(new TakeSnapshot());
+    }
+
+    /**
+     * Returns a view with all metadata, and with the replicas of only one topic. Its cost does not depend on the other topics.
+     *
+     * @param partition the number of the only partition that is wanted; negative for all
+     */
+    public ClusterView view(String topic, int partition) {
+        return look.apply(new TakeSnapshot(topic, partition));
+    }
+
+    /** Returns a view with the states of the nodes and all metadata, and without replicas. */
+    public ClusterView viewOfMetadata() {
+        // No topic has this name.
+        return view("", 0);
     }
 
     public Connectivity connectivity() {

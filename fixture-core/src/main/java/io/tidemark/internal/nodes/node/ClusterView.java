@@ -1,5 +1,6 @@
 package io.tidemark.internal.nodes.node;
 
+import io.tidemark.broker.faults.control.BrokerCommand.TakeSnapshot;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.MetadataReport.Partition;
 import io.tidemark.broker.faults.control.MetadataReport.Topic;
@@ -7,6 +8,7 @@ import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.ReplicaSnapshot;
+import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.state.ClusterState;
@@ -16,6 +18,7 @@ import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,34 +30,58 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A view of the whole cluster, composed of snapshots that the nodes take at different moments. The newest metadata of
- * any node is taken as the decisions of the controller.
- *
- * @param states the state of each node, by id
- * @param snapshots the snapshots of the nodes that answered, by id
- * @param failures why other nodes could not answer, by id
- * @param brokerConfig the configs given for all brokers
- * @param seed the cluster's seed
+ * A view of the cluster, composed of snapshots that the nodes take at different moments. The newest metadata of any node is taken as the
+ * decisions of the controller. A view that was taken of some partitions refuses to tell the state of others. Immutable.
  */
-public record ClusterView(
-        SortedMap<Integer, NodeState> states,
-        SortedMap<Integer, NodeReport> snapshots,
-        SortedMap<Integer, String> failures,
-        Map<String, String> brokerConfig,
-        long seed) {
+public final class ClusterView {
     private static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
     private static final long ANSWER_TIMEOUT_MS = 5_000;
 
-    /** Requests a snapshot from all nodes in parallel and waits for those that can answer. */
+    private final TakeSnapshot wanted;
+    private final SortedMap<Integer, NodeState> states;
+    private final SortedMap<Integer, NodeReport> snapshots;
+    /** Why nodes could not answer, by id. */
+    private final SortedMap<Integer, String> failures;
+
+    private final Map<String, String> brokerConfig;
+    private final long seed;
+    private final @Nullable MetadataReport metadata;
+    /** The partitions of the topics that were asked for so far. */
+    private final Map<String, List<PartitionState>> byTopic = new ConcurrentHashMap<>();
+
+    private ClusterView(
+            TakeSnapshot wanted,
+            SortedMap<Integer, NodeState> states,
+            SortedMap<Integer, NodeReport> snapshots,
+            SortedMap<Integer, String> failures,
+            Map<String, String> brokerConfig,
+            long seed) {
+        this.wanted = wanted;
+        this.states = states;
+        this.snapshots = snapshots;
+        this.failures = failures;
+        this.brokerConfig = brokerConfig;
+        this.seed = seed;
+        this.metadata = newestMetadata(snapshots.values());
+    }
+
+    /** Returns a view of all partitions. */
     public static ClusterView of(Collection<Node> nodes, Map<String, String> brokerConfig, long seed) {
+        return of(nodes, new TakeSnapshot(), brokerConfig, seed);
+    }
+
+    /** Requests a snapshot from all nodes in parallel and waits for those that can answer. */
+    public static ClusterView of(
+            Collection<Node> nodes, TakeSnapshot wanted, Map<String, String> brokerConfig, long seed) {
         Map<Node, CompletableFuture<NodeReport>> asked = new LinkedHashMap<>();
         SortedMap<Integer, NodeState> states = new TreeMap<>();
         for (Node node : nodes) {
             states.put(node.id(), node.state());
-            CompletableFuture<NodeReport> answer = node.beginSnapshot();
+            CompletableFuture<NodeReport> answer = node.beginSnapshot(wanted);
             if (answer != null) {
                 asked.put(node, answer);
             }
@@ -67,7 +94,7 @@ public record ClusterView(
                 snapshots.put(node.id(), snapshot);
             }
         });
-        return new ClusterView(states, snapshots, failures, brokerConfig, seed);
+        return new ClusterView(wanted, states, snapshots, failures, brokerConfig, seed);
     }
 
     private static @Nullable NodeReport answerOf(
@@ -83,6 +110,21 @@ public record ClusterView(
         }
     }
 
+    /** Returns the state of each node, by id. */
+    public SortedMap<Integer, NodeState> states() {
+        return states;
+    }
+
+    /** Returns the snapshots of the nodes that answered, by id. */
+    public SortedMap<Integer, NodeReport> snapshots() {
+        return snapshots;
+    }
+
+    /** Returns the configs given for all brokers. */
+    public Map<String, String> brokerConfig() {
+        return brokerConfig;
+    }
+
     /** Describes a node that did not answer, for the message of an error. */
     public String unanswered(int nodeId) {
         NodeState state = states.get(nodeId);
@@ -93,8 +135,12 @@ public record ClusterView(
     /** Returns the newest metadata, or null if no node answered with any. A node that starts without a quorum has none. */
     @Nullable
     public MetadataReport metadata() {
+        return metadata;
+    }
+
+    private static @Nullable MetadataReport newestMetadata(Collection<NodeReport> snapshots) {
         MetadataReport newest = null;
-        for (NodeReport snapshot : snapshots.values()) {
+        for (NodeReport snapshot : snapshots) {
             if (newest == null || snapshot.metadata().lastOffset() > newest.lastOffset()) {
                 newest = snapshot.metadata();
             }
@@ -118,18 +164,17 @@ public record ClusterView(
     }
 
     public boolean hasTopic(String topic) {
-        MetadataReport metadata = metadata();
+
         return metadata != null && metadata.topic(topic) != null;
     }
 
     public PartitionState partition(String topic, int partition) {
-        MetadataReport metadata = requiredMetadata();
-        Topic image = metadata.topic(topic);
+        Topic image = requiredMetadata().topic(topic);
         if (image == null) {
             throw new IllegalArgumentException(
                     "Topic [" + topic + "] does not exist. " + new KnownNames("topics", topics()).insteadOf(topic));
         }
-        PartitionState state = partitionOrNull(metadata, topic, partition);
+        PartitionState state = partitionOrNull(topic, partition);
         if (state == null) {
             throw new IllegalArgumentException("Topic " + topic + " has no partition [" + partition + "]; it has 0 to "
                     + (image.partitions().size() - 1));
@@ -140,12 +185,40 @@ public record ClusterView(
     /** Returns the partition, or null if it does not exist. */
     @Nullable
     public PartitionState partitionOrNull(String topic, int partition) {
-        return partitionOrNull(requiredMetadata(), topic, partition);
+        Topic image = requiredMetadata().topic(topic);
+        Partition registration = image == null ? null : image.partition(partition);
+        if (image == null || registration == null) {
+            return null;
+        }
+        List<PartitionState> known = byTopic.get(topic);
+        return known != null && partition < known.size() && known.get(partition).partition() == partition
+                ? known.get(partition)
+                : states(image, Map.of(partition, registration)).get(0);
+    }
+
+    /** Returns the partition with a name such as {@code orders-0}; null if there is none, or no node answered. */
+    public @Nullable PartitionState partitionNamed(String name) {
+        int dash = name.lastIndexOf('-');
+        if (metadata == null || dash < 0) {
+            return null;
+        }
+        try {
+            return partitionOrNull(name.substring(0, dash), Integer.parseInt(name, dash + 1, name.length(), 10));
+        } catch (NumberFormatException e) {
+            // The tasks of a streams group have other names.
+            return null;
+        }
+    }
+
+    /** Returns the partitions of a topic in order; empty if it does not exist, or no node answered. */
+    public List<PartitionState> partitionsOf(String topic) {
+        Topic image = metadata == null ? null : metadata.topic(topic);
+        return image == null ? List.of() : byTopic.computeIfAbsent(topic, name -> states(image, image.partitions()));
     }
 
     /** Returns the names of all topics, including internal ones. */
     public SortedSet<String> allTopics() {
-        MetadataReport metadata = metadata();
+
         return metadata == null
                 ? new TreeSet<>()
                 : new TreeSet<>(metadata.topics().keySet());
@@ -161,17 +234,15 @@ public record ClusterView(
 
     /** Returns true if the newest metadata is newer than the given offset and does not contain the topic. */
     public boolean isDeletedSince(long metadataOffset, String topic) {
-        MetadataReport metadata = metadata();
+
         return metadata != null && metadata.lastOffset() > metadataOffset && metadata.topic(topic) == null;
     }
 
     public List<PartitionState> partitions() {
         List<PartitionState> all = new ArrayList<>();
-        MetadataReport metadata = metadata();
         if (metadata != null) {
-            for (Topic topic : metadata.topics().values()) {
-                topic.partitions()
-                        .forEach((number, registration) -> all.add(state(metadata, topic, number, registration)));
+            for (String topic : metadata.topics().keySet()) {
+                all.addAll(partitionsOf(topic));
             }
         }
         return all;
@@ -185,6 +256,9 @@ public record ClusterView(
 
     /** Returns the state of a node. */
     public NodeStatus node(int nodeId) {
+        if (wanted.topic() != null) {
+            throw new IllegalStateException("The replicas of node " + nodeId + " are not in a view of " + wanted);
+        }
         NodeState state = states.getOrDefault(nodeId, NodeState.STOPPED);
         NodeReport snapshot = snapshots.get(nodeId);
         if (snapshot == null) {
@@ -203,7 +277,8 @@ public record ClusterView(
         return snapshot.partitions().values().stream()
                 .filter(partition -> partition.isLeader() == leader)
                 .map(ReplicaSnapshot::topicPartition)
-                .map(Object::toString)
+                .sorted()
+                .map(TopicPartition::toString)
                 .toList();
     }
 
@@ -212,17 +287,20 @@ public record ClusterView(
      * coordinates, so that clients get an answer.
      */
     public boolean hasLeaderInOffice(String topic, int partition) {
-        PartitionState state = partition(topic, partition);
-        if (state.leader().isEmpty() || state.highWatermark().isEmpty()) {
-            return false;
-        }
-        NodeReport leader = snapshots.get(state.leader().getAsInt());
-        ReplicaSnapshot replica = leader == null ? null : leader.partition(topic, partition);
-        return replica != null && !replica.loading();
+        return hasLeaderInOffice(partition(topic, partition));
+    }
+
+    /** Returns {@link #hasLeaderInOffice(String, int)} for the state of a partition. */
+    public static boolean hasLeaderInOffice(PartitionState state) {
+        ReplicaState leader = state.highWatermark().isEmpty()
+                ? null
+                : state.replica(state.leader().orElseThrow());
+        ReplicaSnapshot log = leader == null ? null : leader.log();
+        return log != null && !log.loading();
     }
 
     private MetadataReport requiredMetadata() {
-        MetadataReport metadata = metadata();
+
         if (metadata == null) {
             throw new IllegalStateException(
                     "No node of the cluster answers: " + states + "; restart or resume one of them");
@@ -230,13 +308,37 @@ public record ClusterView(
         return metadata;
     }
 
-    private @Nullable PartitionState partitionOrNull(MetadataReport metadata, String topic, int partition) {
-        Topic image = metadata.topic(topic);
-        Partition registration = image == null ? null : image.partition(partition);
-        return image == null || registration == null ? null : state(metadata, image, partition, registration);
+    private List<PartitionState> states(Topic topic, Map<Integer, Partition> registrations) {
+        MetadataReport newest = requiredMetadata();
+        String topicId = topic.id().toString();
+        boolean isUnclean = BooleanSetting.isTrue(newest.configsOfTopic(topic.name())
+                .getOrDefault(UNCLEAN_ELECTION, brokerConfig.getOrDefault(UNCLEAN_ELECTION, "false")));
+        List<PartitionState> all = new ArrayList<>();
+        for (Map.Entry<Integer, Partition> entry : registrations.entrySet()) {
+            Partition registration = entry.getValue();
+            all.add(new PartitionState(
+                    topic.name(),
+                    entry.getKey(),
+                    topicId,
+                    registration.hasLeader() ? OptionalInt.of(registration.leader()) : OptionalInt.empty(),
+                    registration.leaderEpoch(),
+                    registration.partitionEpoch(),
+                    registration.isr(),
+                    registration.elr(),
+                    replicas(topic, entry.getKey(), registration),
+                    isUnclean,
+                    newest.lastOffset(),
+                    seed));
+        }
+        return Collections.unmodifiableList(all);
     }
 
-    private PartitionState state(MetadataReport metadata, Topic topic, int partition, Partition registration) {
+    private List<ReplicaState> replicas(Topic topic, int partition, Partition registration) {
+        if (wanted.topic() != null
+                && !(topic.name().equals(wanted.topic())
+                        && (wanted.partition() < 0 || wanted.partition() == partition))) {
+            throw new IllegalStateException(topic.name() + "-" + partition + " is not in a view of " + wanted);
+        }
         List<ReplicaState> replicas = new ArrayList<>();
         for (int brokerId : registration.replicas()) {
             replicas.add(new ReplicaState(
@@ -244,21 +346,7 @@ public record ClusterView(
                     states.getOrDefault(brokerId, NodeState.STOPPED),
                     log(topic, partition, snapshots.get(brokerId))));
         }
-        String unclean = metadata.configsOfTopic(topic.name())
-                .getOrDefault(UNCLEAN_ELECTION, brokerConfig.getOrDefault(UNCLEAN_ELECTION, "false"));
-        return new PartitionState(
-                topic.name(),
-                partition,
-                topic.id().toString(),
-                registration.hasLeader() ? OptionalInt.of(registration.leader()) : OptionalInt.empty(),
-                registration.leaderEpoch(),
-                registration.partitionEpoch(),
-                registration.isr(),
-                registration.elr(),
-                replicas,
-                BooleanSetting.isTrue(unclean),
-                metadata.lastOffset(),
-                seed);
+        return replicas;
     }
 
     private static @Nullable ReplicaSnapshot log(Topic topic, int partition, @Nullable NodeReport snapshot) {

@@ -20,7 +20,7 @@ public record Connectivity(ClusterNodes nodes) {
         if (reached.isEmpty() || reached.size() == electable.size()) {
             return !reached.isEmpty();
         }
-        OptionalInt active = nodes.view().activeController();
+        OptionalInt active = nodes.viewOfMetadata().activeController();
         return electable.stream()
                 .filter(leader -> active.equals(OptionalInt.of(leader.id())))
                 .allMatch(reached::contains);

@@ -756,8 +756,8 @@ public final class Node {
 
     /** Starts to take a snapshot. Returns null if the node cannot answer in its current state. */
     @Nullable
-    CompletableFuture<NodeReport> beginSnapshot() {
-        return state() == NodeState.RUNNING || state == NodeState.STARTING ? current.send(new TakeSnapshot()) : null;
+    CompletableFuture<NodeReport> beginSnapshot(TakeSnapshot wanted) {
+        return state() == NodeState.RUNNING || state == NodeState.STARTING ? current.send(wanted) : null;
     }
 
     /** Returns the current run of the node. */

@@ -43,8 +43,8 @@ public final class CoordinatorRequests {
      *
      * @param topic the internal topic whose partition leaders are the coordinators
      */
-    static List<Node> coordinatorFirst(ClusterNodes nodes, String topic, String id) {
-        int coordinator = coordinator(nodes, topic, id);
+    static List<Node> coordinatorFirst(ClusterNodes nodes, ClusterView view, String topic, String id) {
+        int coordinator = coordinator(view, topic, id);
         return nodes.brokers().stream()
                 .sorted(Comparator.comparing(broker -> broker.id() != coordinator))
                 .toList();
@@ -52,7 +52,11 @@ public final class CoordinatorRequests {
 
     /** Returns the broker that coordinates an id according to the controller's metadata, or -1 if there is none. */
     public static int coordinator(ClusterNodes nodes, String topic, String id) {
-        MetadataReport metadata = nodes.view().metadata();
+        return coordinator(nodes.viewOfMetadata(), topic, id);
+    }
+
+    static int coordinator(ClusterView view, String topic, String id) {
+        MetadataReport metadata = view.metadata();
         Topic image = metadata == null ? null : metadata.topic(topic);
         if (image == null) {
             return -1;
@@ -72,7 +76,7 @@ public final class CoordinatorRequests {
             return OptionalInt.empty();
         }
         return Selection.storing(topic, id).in(view).stream()
-                .map(stored -> view.hasLeaderInOffice(topic, stored.partition())
+                .map(stored -> ClusterView.hasLeaderInOffice(stored)
                         ? OptionalInt.of(stored.leaderEpoch())
                         : OptionalInt.empty())
                 .findFirst()

@@ -15,6 +15,7 @@ import io.tidemark.broker.protocol.message.OffsetFetchResponse;
 import io.tidemark.broker.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.internal.nodes.node.ClusterNodes;
+import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.GroupState.Epochs;
@@ -38,7 +39,13 @@ public final class GroupInspection {
 
     /** Returns the state of a group from a broker that acts as its coordinator. The real coordinator is asked first. */
     public static Optional<GroupState> of(ClusterNodes nodes, String groupId) {
-        for (Node broker : CoordinatorRequests.coordinatorFirst(nodes, InternalTopics.CONSUMER_OFFSETS, groupId)) {
+        return of(nodes, nodes.viewOfMetadata(), groupId);
+    }
+
+    /** @param view tells the real coordinator */
+    public static Optional<GroupState> of(ClusterNodes nodes, ClusterView view, String groupId) {
+        for (Node broker :
+                CoordinatorRequests.coordinatorFirst(nodes, view, InternalTopics.CONSUMER_OFFSETS, groupId)) {
             Optional<GroupState> group = on(broker, groupId);
             if (group.isPresent()) {
                 return group;

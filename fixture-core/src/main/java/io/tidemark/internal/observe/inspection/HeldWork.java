@@ -124,15 +124,28 @@ record HeldWork(ClusterView view, ClusterControl control) {
                 if (covers(fault.scope(), partition) && withheld.fromOffset() < goal) {
                     end = Math.min(end, partition.logEndOffset(brokerId).orElse(0));
                 }
-            } else if (view.partitions().stream()
-                    .anyMatch(other -> covers(fault.scope(), other)
-                            && other.leader().equals(partition.leader())
-                            && other.replica(brokerId) != null)) {
+            } else if (coversAnyFetched(fault.scope(), partition, brokerId)) {
                 // One request fetches all partitions of a leader.
                 return 0;
             }
         }
         return end;
+    }
+
+    /** Returns true if a scope has a partition that a broker fetches from the leader of the given one. */
+    private boolean coversAnyFetched(RequestScope scope, PartitionState partition, int brokerId) {
+        if (covers(scope, partition)) {
+            return true;
+        }
+        MetadataReport.Topic topic = Objects.requireNonNull(view.metadata()).topic(scope.topic());
+        if (topic == null) {
+            return false;
+        }
+        return (scope.partition() < 0
+                        ? topic.partitions().values().stream()
+                        : Stream.ofNullable(topic.partition(scope.partition())))
+                .anyMatch(other -> other.leader() == partition.leader().orElseThrow()
+                        && other.replicas().contains(brokerId));
     }
 
     /** Returns true if a coordinator cannot get a marker committed in a partition. */
@@ -176,8 +189,9 @@ record HeldWork(ClusterView view, ClusterControl control) {
 
     /** One request fetches all partitions of a leader, so each of them can hold up the others. */
     private boolean hasReadColdData(int leader) {
-        return view.partitions().stream()
-                .anyMatch(any -> control.disk(leader).hasMet(DiskOperation.Kind.READ, any.name()));
+        return Objects.requireNonNull(view.metadata()).topics().values().stream()
+                .anyMatch(topic -> topic.partitions().keySet().stream().anyMatch(number -> control.disk(leader)
+                        .hasMet(DiskOperation.Kind.READ, topic.name() + "-" + number)));
     }
 
     private boolean learnsOfLeader(PartitionState partition, int brokerId) {

@@ -1,12 +1,12 @@
 package io.tidemark.internal.observe.inspection;
 
 import io.tidemark.broker.types.InternalTopics;
-import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.nodes.control.ClusterControl;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.ProducerState;
 import io.tidemark.state.TransactionSnapshot;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +17,8 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
-import java.util.function.Predicate;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Waits before a read for what is only under way: a leader that takes over, records that the ISR is about to fetch, and the
@@ -59,34 +60,44 @@ public final class Settling {
         this.warnings = warnings;
     }
 
-    /** Returns a view in which the selected partitions have settled. */
+    /** Returns a view in which the selected partitions have settled. It may have no others. */
     public ClusterView await(Selection selection) {
-        ClusterView view = awaitReplication(nodes.view(), selection);
+        return await(selection.viewOf(nodes), selection);
+    }
+
+    /** Returns the given view if the selected partitions have settled in it, and otherwise a later one in which they have. */
+    public ClusterView await(ClusterView first, Selection selection) {
+        ClusterView view = awaitReplication(first, selection);
         if (!view.hasTopic(InternalTopics.TRANSACTION_STATE)
                 || selection.in(view).stream().noneMatch(Settling::hasOpenTransaction)) {
             return view;
         }
-        awaitMarkers(awaitReplication(view, Selection.topic(InternalTopics.TRANSACTION_STATE)), selection);
-        return awaitReplication(nodes.view(), selection);
+        if (!DecidedTransactions.on(nodes, awaitReplication(Selection.topic(InternalTopics.TRANSACTION_STATE)))
+                .isEmpty()) {
+            awaitMarkers(nodes.view(), selection);
+        }
+        return awaitReplication(selection);
     }
 
     /** Waits until the coordinator of an id has loaded it, and has completed its transaction if that is decided. */
     public void awaitTransaction(String transactionalId) {
-        awaitTransactions(
-                Selection.storing(InternalTopics.TRANSACTION_STATE, transactionalId), transactionalId::equals);
+        Selection stateLog = Selection.storing(InternalTopics.TRANSACTION_STATE, transactionalId);
+        awaitCompletion(TransactionInspection.decided(nodes, awaitReplication(stateLog), transactionalId), stateLog);
     }
 
     /** Waits like {@link #awaitTransaction} for all ids. */
     public void awaitTransactions() {
-        awaitTransactions(Selection.topic(InternalTopics.TRANSACTION_STATE), id -> true);
+        awaitCompletion(
+                DecidedTransactions.on(nodes, awaitReplication(Selection.topic(InternalTopics.TRANSACTION_STATE))),
+                Selection.topic(InternalTopics.TRANSACTION_STATE));
     }
 
-    private void awaitTransactions(Selection stateLog, Predicate<String> ids) {
-        ClusterView view = awaitReplication(nodes.view(), stateLog);
-        for (TransactionSnapshot seen : decided(view).all()) {
-            if (ids.test(seen.transactionalId())) {
-                awaitNone(view, now -> decided(now).isCompleting(seen) ? stateLog.in(now) : List.of());
-            }
+    private void awaitCompletion(List<TransactionSnapshot> seen, Selection stateLog) {
+        if (!seen.isEmpty()) {
+            awaitNone(
+                    nodes.view(),
+                    nodes::view,
+                    now -> seen.stream().anyMatch(decided(now)::isCompleting) ? stateLog.in(now) : List.of());
         }
     }
 
@@ -105,9 +116,13 @@ public final class Settling {
         return InheritedRecords.committedIn(state, nodes, control);
     }
 
+    private ClusterView awaitReplication(Selection selection) {
+        return awaitReplication(selection.viewOf(nodes), selection);
+    }
+
     private ClusterView awaitReplication(ClusterView first, Selection selection) {
         Map<Leadership, Long> goals = new HashMap<>();
-        return awaitNone(first, view -> selection.in(view).stream()
+        return awaitNone(first, () -> selection.viewOf(nodes), view -> selection.in(view).stream()
                 .filter(state -> isReplicating(state, view, goals))
                 .toList());
     }
@@ -122,12 +137,14 @@ public final class Settling {
         long goal = goals.computeIfAbsent(
                 new Leadership(state),
                 first -> state.logEndOffset(state.leader().orElseThrow()).orElse(0));
-        if (state.isr().stream().anyMatch(id -> isFetching(state, id, goal, held))) {
-            return true;
+        for (int id : state.isr()) {
+            if (isFetching(state, id, goal, held)) {
+                return true;
+            }
         }
         return highWatermark < goal
                 ? highWatermark < held.reachableHighWatermark(state, goal) && !waitsForNextWrite(state, held)
-                : !view.hasLeaderInOffice(state.topic(), state.partition()) && !held.holdsLeader(state);
+                : !ClusterView.hasLeaderInOffice(state) && !held.holdsLeader(state);
     }
 
     private boolean waitsForNextWrite(PartitionState state, HeldWork held) {
@@ -153,25 +170,22 @@ public final class Settling {
         selection
                 .in(first)
                 .forEach(state -> ends.put(state.name(), state.highWatermark().orElse(0)));
-        awaitNone(first, view -> {
+        awaitNone(first, nodes::view, view -> {
             DecidedTransactions decided = decided(view);
-            return decided.all().isEmpty()
+            List<PartitionState> open = decided.isEmpty()
                     ? List.of()
                     : selection.in(view).stream()
-                            .filter(state -> hasOpenTransaction(state)
-                                    && awaitsMarker(state, ends.getOrDefault(state.name(), 0L), decided))
+                            .filter(Settling::hasOpenTransaction)
                             .toList();
+            Map<String, List<ProducerState>> producers = TransactionInspection.open(nodes, open);
+            return open.stream()
+                    .filter(state -> producers.getOrDefault(state.name(), List.of()).stream()
+                            .anyMatch(producer ->
+                                    producer.transactionStartOffset().orElseThrow()
+                                                    < ends.getOrDefault(state.name(), 0L)
+                                            && decided.isMarkerUnderWay(producer.producerId(), state)))
+                    .toList();
         });
-    }
-
-    private boolean awaitsMarker(PartitionState state, long endOffset, DecidedTransactions decided) {
-        return TransactionInspection.open(
-                        nodes,
-                        new TopicPartition(state.topic(), state.partition()),
-                        state.leader().orElseThrow())
-                .stream()
-                .anyMatch(producer -> producer.transactionStartOffset().orElseThrow() < endOffset
-                        && decided.isMarkerUnderWay(producer.producerId(), state));
     }
 
     private static boolean hasOpenTransaction(PartitionState state) {
@@ -179,19 +193,20 @@ public final class Settling {
     }
 
     private DecidedTransactions decided(ClusterView view) {
-        return DecidedTransactions.of(nodes, new HeldWork(view, control));
+        return new DecidedTransactions(DecidedTransactions.on(nodes, view), new HeldWork(view, control));
     }
 
     /** A halted node does not fail the wait: it holds work back like a killed one, and the evidence must still be read. */
-    private ClusterView awaitNone(ClusterView first, Selection busy) {
-        if (busy.in(first).stream().allMatch(this::isStuck)) {
+    private ClusterView awaitNone(
+            ClusterView first, Supplier<ClusterView> look, Function<ClusterView, List<PartitionState>> busy) {
+        if (busy.apply(first).stream().allMatch(this::isStuck)) {
             return first;
         }
         List<PartitionState> left = new ArrayList<>();
         ClusterView last = Wait.upTo(PATIENCE_MS, "replication and transaction markers")
-                .until(nodes::view, view -> {
+                .until(look, view -> {
                     left.clear();
-                    left.addAll(busy.in(view));
+                    left.addAll(busy.apply(view));
                     left.removeIf(this::isStuck);
                     return left.isEmpty();
                 });

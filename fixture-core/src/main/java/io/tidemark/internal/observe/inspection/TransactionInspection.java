@@ -13,18 +13,24 @@ import io.tidemark.broker.protocol.message.ListTransactionsResponse;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.nodes.node.ClusterNodes;
+import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Node;
+import io.tidemark.state.PartitionState;
 import io.tidemark.state.ProducerState;
 import io.tidemark.state.TransactionSnapshot;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,8 +49,18 @@ public final class TransactionInspection {
      * if no broker knows the id.
      */
     public static Optional<TransactionSnapshot> of(ClusterNodes nodes, String transactionalId) {
+        return of(nodes, nodes.viewOfMetadata(), transactionalId);
+    }
+
+    /** Returns the transaction of an id if its markers are being written. */
+    static List<TransactionSnapshot> decided(ClusterNodes nodes, ClusterView view, String transactionalId) {
+        return of(nodes, view, transactionalId).filter(found -> DECIDED.contains(found.state())).stream()
+                .toList();
+    }
+
+    private static Optional<TransactionSnapshot> of(ClusterNodes nodes, ClusterView view, String transactionalId) {
         for (Node broker :
-                CoordinatorRequests.coordinatorFirst(nodes, InternalTopics.TRANSACTION_STATE, transactionalId)) {
+                CoordinatorRequests.coordinatorFirst(nodes, view, InternalTopics.TRANSACTION_STATE, transactionalId)) {
             DescribeTransactionsResponse response = ask(
                     broker,
                     new DescribeTransactionsRequest().setTransactionalIds(List.of(transactionalId)),
@@ -93,18 +109,28 @@ public final class TransactionInspection {
     static List<TransactionSnapshot> decidedOn(Node broker) {
         ListTransactionsResponse listed =
                 ask(broker, new ListTransactionsRequest().setStateFilters(DECIDED), ListTransactionsResponse.class);
-        if (listed == null || listed.transactionStates().isEmpty()) {
-            return List.of();
-        }
+        return listed == null
+                ? List.of()
+                : describe(broker, listed).stream()
+                        .filter(found -> DECIDED.contains(found.state()))
+                        .toList();
+    }
+
+    /** Returns those of the listed transactions that a broker still answers for. */
+    private static List<TransactionSnapshot> describe(Node broker, ListTransactionsResponse listed) {
         List<String> ids = listed.transactionStates().stream()
                 .map(ListTransactionsResponse.TransactionState::transactionalId)
                 .toList();
-        DescribeTransactionsResponse described = ask(
-                broker, new DescribeTransactionsRequest().setTransactionalIds(ids), DescribeTransactionsResponse.class);
+        DescribeTransactionsResponse described = ids.isEmpty()
+                ? null
+                : ask(
+                        broker,
+                        new DescribeTransactionsRequest().setTransactionalIds(ids),
+                        DescribeTransactionsResponse.class);
         return described == null
                 ? List.of()
                 : described.transactionStates().stream()
-                        .filter(state -> DECIDED.contains(state.transactionState()))
+                        .filter(state -> state.errorCode() == ErrorCode.NONE.code())
                         .map(state -> snapshot(broker.id(), state))
                         .toList();
     }
@@ -128,23 +154,53 @@ public final class TransactionInspection {
 
     /** Returns the producers that a broker's replica of a partition knows; empty if the broker does not answer. */
     static Optional<List<ProducerState>> producers(Node broker, TopicPartition partition) {
-        DescribeProducersResponse response = ask(
-                broker,
-                new DescribeProducersRequest()
-                        .setTopics(List.of(new TopicRequest()
-                                .setName(partition.topic())
-                                .setPartitionIndexes(List.of(partition.partition())))),
-                DescribeProducersResponse.class);
-        if (response == null) {
-            return Optional.empty();
+        return Optional.ofNullable(producers(broker, List.of(partition)).get(partition.toString()));
+    }
+
+    /** Returns the producers by the name of the partition. A partition for which the broker does not answer is left out. */
+    private static Map<String, List<ProducerState>> producers(Node broker, List<TopicPartition> partitions) {
+        DescribeProducersRequest request = new DescribeProducersRequest();
+        partitions.stream()
+                .collect(Collectors.groupingBy(
+                        TopicPartition::topic, Collectors.mapping(TopicPartition::partition, Collectors.toList())))
+                .forEach((topic, numbers) ->
+                        request.topics().add(new TopicRequest().setName(topic).setPartitionIndexes(numbers)));
+        DescribeProducersResponse response = ask(broker, request, DescribeProducersResponse.class);
+        Map<String, List<ProducerState>> producers = new HashMap<>();
+        if (response != null) {
+            response.topics().forEach(topic -> topic.partitions().stream()
+                    .filter(answer -> answer.errorCode() == ErrorCode.NONE.code())
+                    .forEach(answer -> producers.put(
+                            topic.name() + "-" + answer.partitionIndex(),
+                            answer.activeProducers().stream()
+                                    .map(TransactionInspection::producer)
+                                    .toList())));
         }
-        DescribeProducersResponse.PartitionResponse answer =
-                response.topics().get(0).partitions().get(0);
-        return answer.errorCode() != ErrorCode.NONE.code()
-                ? Optional.empty()
-                : Optional.of(answer.activeProducers().stream()
-                        .map(TransactionInspection::producer)
-                        .toList());
+        return producers;
+    }
+
+    /**
+     * Returns the producers with an open transaction by the name of the partition, with one request to each leader. A partition whose
+     * leader does not answer is left out.
+     *
+     * @param partitions each has a leader
+     */
+    static Map<String, List<ProducerState>> open(ClusterNodes nodes, List<PartitionState> partitions) {
+        Map<String, List<ProducerState>> open = new HashMap<>();
+        partitions.stream()
+                .collect(Collectors.groupingBy(
+                        state -> state.leader().orElseThrow(),
+                        Collectors.mapping(
+                                state -> new TopicPartition(state.topic(), state.partition()), Collectors.toList())))
+                .forEach((leader, led) -> producers(nodes.broker(leader), led)
+                        .forEach((name, all) -> open.put(name, inTransaction(all))));
+        return open;
+    }
+
+    private static List<ProducerState> inTransaction(List<ProducerState> producers) {
+        return producers.stream()
+                .filter(producer -> producer.transactionStartOffset().isPresent())
+                .toList();
     }
 
     private static ProducerState producer(DescribeProducersResponse.ProducerState described) {
@@ -175,50 +231,56 @@ public final class TransactionInspection {
         if (!everyCoordinatorAnswers(nodes)) {
             return Optional.empty();
         }
-        List<ProducerState> orphans = new ArrayList<>();
-        for (ProducerState producer : before) {
-            if (!isKnown(nodes, partition, producer)) {
-                orphans.add(producer);
-            }
-        }
-        List<ProducerState> after = open(nodes, partition, leader);
-        orphans.retainAll(after);
-        return Optional.of(orphans);
+        List<ProducerState> unknown = unknown(nodes, partition, before);
+        Set<ProducerState> after = new HashSet<>(open(nodes, partition, leader));
+        return Optional.of(unknown.stream().filter(after::contains).toList());
     }
 
-    static List<ProducerState> open(ClusterNodes nodes, TopicPartition partition, int leader) {
-        return producers(nodes.broker(leader), partition).orElse(List.of()).stream()
-                .filter(producer -> producer.transactionStartOffset().isPresent())
-                .toList();
+    private static List<ProducerState> open(ClusterNodes nodes, TopicPartition partition, int leader) {
+        return inTransaction(producers(nodes.broker(leader), partition).orElse(List.of()));
     }
 
     private static boolean everyCoordinatorAnswers(ClusterNodes nodes) {
-        return nodes.view().partitions().stream()
-                .filter(state -> state.topic().equals(InternalTopics.TRANSACTION_STATE))
+        Selection stateLog = Selection.topic(InternalTopics.TRANSACTION_STATE);
+        return stateLog.in(stateLog.viewOf(nodes)).stream()
                 .allMatch(state -> state.highWatermark().isPresent());
     }
 
-    private static boolean isKnown(ClusterNodes nodes, TopicPartition partition, ProducerState producer) {
+    /** Returns those of the producers of which no coordinator knows a transaction in the partition. */
+    private static List<ProducerState> unknown(
+            ClusterNodes nodes, TopicPartition partition, List<ProducerState> producers) {
+        ListTransactionsRequest request = new ListTransactionsRequest()
+                .setProducerIdFilters(
+                        producers.stream().map(ProducerState::producerId).toList());
+        ClusterView view = nodes.viewOfMetadata();
+        Set<Long> known = new HashSet<>();
         for (Node broker : nodes.brokers()) {
-            ListTransactionsResponse listed = ask(
-                    broker,
-                    new ListTransactionsRequest().setProducerIdFilters(List.of(producer.producerId())),
-                    ListTransactionsResponse.class);
+            ListTransactionsResponse listed = ask(broker, request, ListTransactionsResponse.class);
             if (listed == null) {
                 continue;
             }
             if (listed.errorCode() != ErrorCode.NONE.code()) {
-                return true; // The coordinator is still loading, so it may know the transaction.
+                return List.of(); // The coordinator is still loading, so it may know the transactions.
             }
-            for (ListTransactionsResponse.TransactionState transaction : listed.transactionStates()) {
-                if (of(nodes, transaction.transactionalId())
-                        .filter(state -> state.partitions().contains(partition.toString()))
-                        .isPresent()) {
-                    return true;
+            Map<String, TransactionSnapshot> current = new HashMap<>();
+            for (TransactionSnapshot found : describe(broker, listed)) {
+                if (broker.id()
+                        == CoordinatorRequests.coordinator(
+                                view, InternalTopics.TRANSACTION_STATE, found.transactionalId())) {
+                    current.put(found.transactionalId(), found);
                 }
             }
+            for (ListTransactionsResponse.TransactionState transaction : listed.transactionStates()) {
+                // An id whose coordinator has changed is looked for on all brokers.
+                Optional.ofNullable(current.get(transaction.transactionalId()))
+                        .or(() -> of(nodes, transaction.transactionalId()))
+                        .filter(found -> found.partitions().contains(partition.toString()))
+                        .ifPresent(found -> known.add(transaction.producerId()));
+            }
         }
-        return false;
+        return producers.stream()
+                .filter(producer -> !known.contains(producer.producerId()))
+                .toList();
     }
 
     private static <R extends ApiMessage> @Nullable R ask(Node broker, ApiMessage request, Class<R> answer) {

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command that the broker itself executes. It fails if the node does not run.
@@ -19,11 +20,21 @@ import java.util.concurrent.CompletableFuture;
  * @param <R> the type of the reply
  */
 public sealed interface BrokerCommand<R> extends NodeCommand<R> {
-    /** Takes a snapshot of the node's state. There is no reply while the node is paused. */
-    record TakeSnapshot() implements BrokerCommand<NodeReport> {
+    /**
+     * Takes a snapshot of the node's state. There is no reply while the node is paused.
+     *
+     * @param topic the topic whose replicas are wanted; null for all
+     * @param partition the number of its only partition that is wanted; negative for all
+     */
+    record TakeSnapshot(@Nullable String topic, int partition) implements BrokerCommand<NodeReport> {
+        /** Asks for all replicas. */
+        public TakeSnapshot() {
+            this(null, -1);
+        }
+
         @Override
         public CompletableFuture<NodeReport> runOn(ControlledNode node) {
-            return node.report();
+            return node.report(topic, partition);
         }
     }
 

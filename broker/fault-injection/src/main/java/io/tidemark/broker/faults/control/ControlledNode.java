@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node in this JVM that executes {@link NodeCommand}s. The fixture implements it with a broker, because this module
@@ -22,6 +23,11 @@ public interface ControlledNode {
 
     /** Takes a snapshot of the node's state. The result does not complete while the node is paused. */
     CompletableFuture<NodeReport> report();
+
+    /** Takes a snapshot that may leave out the replicas that a {@link BrokerCommand.TakeSnapshot} does not ask for. */
+    default CompletableFuture<NodeReport> report(@Nullable String topic, int partition) {
+        return report();
+    }
 
     /** Reads the metrics of the node. The result does not complete while the node is paused. */
     CompletableFuture<List<Metric>> metrics();

@@ -119,7 +119,13 @@ public final class CommandEncoding {
     public static final Encoding<NodeCommand<?>> COMMAND = new Variants<>(
             "command",
             List.of(
-                    variant(new TakeSnapshot(), TakeSnapshot.class),
+                    variant(
+                            TakeSnapshot.class,
+                            (out, take) -> {
+                                Encodings.writeNullableText(out, take.topic());
+                                out.writeInt(take.partition());
+                            },
+                            in -> new TakeSnapshot(Encodings.readNullableText(in), INT.read(in))),
                     variant(new ReadMetrics(), ReadMetrics.class),
                     variant(new WatchClients(), WatchClients.class),
                     variant(

@@ -66,7 +66,7 @@ final class ReportEncoding {
     private static final Encoding<Map<Resource, SortedMap<String, String>>> CONFIGS =
             mapOf(RESOURCE, sortedMapOf(TEXT, TEXT));
 
-    private static final Encoding<MetadataReport> METADATA = Encoding.of(
+    static final Encoding<MetadataReport> METADATA = Encoding.of(
             (out, metadata) -> {
                 out.writeLong(metadata.lastOffset());
                 BROKERS.write(out, metadata.brokers());
@@ -130,14 +130,7 @@ final class ReportEncoding {
 
     private static final Encoding<Map<TopicPartition, ReplicaSnapshot>> REPLICAS = mapOf(TOPIC_PARTITION, REPLICA);
 
-    static final Encoding<NodeReport> NODE = Encoding.of(
-            (out, node) -> {
-                out.writeInt(node.nodeId());
-                METADATA.write(out, node.metadata());
-                REPLICAS.write(out, node.partitions());
-                out.writeInt(node.controllerEpoch());
-            },
-            in -> new NodeReport(INT.read(in), METADATA.read(in), REPLICAS.read(in), INT.read(in)));
+    static final Encoding<NodeReport> NODE = node(METADATA);
 
     private static final Encoding<Map<String, String>> TAGS = mapOf(TEXT, TEXT);
     private static final Encoding<SortedMap<String, Double>> VALUES = sortedMapOf(TEXT, DOUBLE);
@@ -171,4 +164,15 @@ final class ReportEncoding {
             in -> new ClientActivity(LONG.read(in), TEXT.read(in), CONNECTIONS.read(in)));
 
     private ReportEncoding() {}
+
+    static Encoding<NodeReport> node(Encoding<MetadataReport> metadata) {
+        return Encoding.of(
+                (out, node) -> {
+                    out.writeInt(node.nodeId());
+                    metadata.write(out, node.metadata());
+                    REPLICAS.write(out, node.partitions());
+                    out.writeInt(node.controllerEpoch());
+                },
+                in -> new NodeReport(INT.read(in), metadata.read(in), REPLICAS.read(in), INT.read(in)));
+    }
 }

@@ -116,6 +116,7 @@ class WireEncodingTest {
     static List<NodeCommand<?>> commands() {
         List<NodeCommand<?>> plain = List.of(
                 new TakeSnapshot(),
+                new TakeSnapshot("orders", 3),
                 new ReadMetrics(),
                 new WatchClients(),
                 new CallApi(new HeartbeatRequest().setGroupId("billing").setMemberId("a")),
@@ -247,6 +248,29 @@ class WireEncodingTest {
         ApiMessage response = new HeartbeatResponse().setErrorCode(ErrorCode.REBALANCE_IN_PROGRESS.code());
         assertThat(roundTrip(CommandEncoding.replyTo(new CallApi(new HeartbeatRequest())), response))
                 .isEqualTo(response);
+    }
+
+    @Test
+    void aConnectionCarriesMetadataOnlyWhenItHasChanged() {
+        Encoding<NodeReport> node = new Replies().to(new TakeSnapshot());
+        Encoding<NodeReport> test = new Replies().to(new TakeSnapshot());
+        Encoding<NodeReport> connection = Encoding.of(node::write, test::read);
+        NodeReport first = reportWithBroker(1);
+        NodeReport otherAtSameOffset = reportWithBroker(2);
+
+        NodeReport received = roundTrip(connection, first);
+
+        assertThat(received).isEqualTo(first);
+        assertThat(roundTrip(connection, first).metadata()).isSameAs(received.metadata());
+        assertThat(roundTrip(connection, otherAtSameOffset)).isEqualTo(otherAtSameOffset);
+    }
+
+    private static NodeReport reportWithBroker(int brokerId) {
+        return new NodeReport(
+                1,
+                new MetadataReport(99, new TreeMap<>(Map.of(brokerId, true)), Map.of(), new TreeMap<>(), Map.of()),
+                Map.of(),
+                -1);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.tidemark.broker.faults.event.TriggerQuestion;
 import io.tidemark.broker.faults.wire.CommandEncoding;
 import io.tidemark.broker.faults.wire.Encoding;
 import io.tidemark.broker.faults.wire.EventEncoding;
+import io.tidemark.broker.faults.wire.Replies;
 import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.MessageWriter;
 import io.tidemark.internal.nodes.backends.BackendNode;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandServer implements NodeListener {
     private final ControlSocket socket;
+    private final Replies replies = new Replies();
     private final Map<Long, CompletableFuture<Boolean>> questions = new ConcurrentHashMap<>();
     private final AtomicLong lastQuestion = new AtomicLong();
 
@@ -53,7 +55,7 @@ final class CommandServer implements NodeListener {
     }
 
     private <R> void execute(long id, NodeCommand<R> command, BackendNode node) {
-        Encoding<R> encoding = CommandEncoding.replyTo(command);
+        Encoding<R> encoding = replies.to(command);
         reply(id, () -> node.send(command), encoding::write);
     }
 
@@ -68,13 +70,18 @@ final class CommandServer implements NodeListener {
         } catch (RuntimeException e) {
             result = CompletableFuture.failedFuture(e);
         }
-        result.thenApply(reply -> {
+        result.thenAccept(reply -> {
                     MessageWriter frame = FrameType.REPLY.frame(id);
-                    writer.accept(frame, reply);
-                    return frame;
+                    // Replies must be sent in the order in which they are written.
+                    synchronized (replies) {
+                        writer.accept(frame, reply);
+                        send(frame);
+                    }
                 })
-                .exceptionally(failure -> failure(id, failure))
-                .thenAccept(this::send);
+                .exceptionally(failure -> {
+                    send(failure(id, failure));
+                    return null;
+                });
     }
 
     private static MessageWriter failure(long id, Throwable failure) {

@@ -9,6 +9,7 @@ import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.faults.event.TriggerQuestion;
 import io.tidemark.broker.faults.wire.CommandEncoding;
 import io.tidemark.broker.faults.wire.EventEncoding;
+import io.tidemark.broker.faults.wire.Replies;
 import io.tidemark.broker.protocol.InvalidMessageException;
 import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.MessageWriter;
@@ -35,6 +36,7 @@ final class NodeControl {
 
     private final String name;
     private final NodeListener listener;
+    private final Replies replies = new Replies();
     private final AtomicLong lastId = new AtomicLong();
     private final Map<Long, Exchange<?>> pending = new ConcurrentHashMap<>();
     private final List<MessageWriter> held = new ArrayList<>();
@@ -96,8 +98,8 @@ final class NodeControl {
         long id = lastId.incrementAndGet();
         MessageWriter frame = FrameType.COMMAND.frame(id);
         CommandEncoding.COMMAND.write(frame, command);
-        Exchange<R> sent = new Exchange<>(
-                new CompletableFuture<>(), CommandEncoding.replyTo(command), command instanceof FaultCommand);
+        Exchange<R> sent =
+                new Exchange<>(new CompletableFuture<>(), replies.to(command), command instanceof FaultCommand);
         synchronized (this) {
             if (isStarting && socket == null && command instanceof NoticeCrash) {
                 // The node would read it after its start, when the other one may run again.
