@@ -17,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives access to the state and the records of a partition. Each call requests the current state from the brokers. Use
@@ -160,17 +161,17 @@ public final class PartitionHandle {
      * broker with tiered storage adds its remote records.
      *
      * @throws IllegalArgumentException if the broker does not exist
+     * @throws ClusterException if the records need more than half of the heap; {@link #forEachRecordOn} has no limit
      */
     public List<ReplicaRecord> recordsOn(int brokerId) {
         return logOn(brokerId).toList(inspection.budget());
     }
 
     private RecordScan logOn(int brokerId) {
-        List<PartitionState> state = Selection.partition(topic, partition).in(settle());
-        return decoded(state.isEmpty() ? inspection.on(brokerId) : inspection.on(brokerId, state.get(0)));
+        return decoded(inspection.on(brokerId, settledState()));
     }
 
-    private RecordScan decoded(RecordScan records) {
+    RecordScan decoded(RecordScan records) {
         ClusterServices services = cluster.services();
         return records.decodedBy(record -> services.decode(topic, record));
     }
@@ -182,8 +183,7 @@ public final class PartitionHandle {
      * @throws IllegalArgumentException if the broker does not exist
      */
     public List<TransactionMarker> markersOn(int brokerId) {
-        settle();
-        return inspection.markersOn(brokerId);
+        return inspection.markersOn(brokerId, settledState());
     }
 
     /** Passes on the records of {@link #recordsOn} one by one, so the log may be larger than the heap. */
@@ -196,6 +196,7 @@ public final class PartitionHandle {
      * watermark. They are read from the leader's files.
      *
      * @throws IllegalStateException if the partition has no leader that is ready
+     * @throws ClusterException if the records need more than half of the heap
      */
     public List<ReplicaRecord> committedRecords() {
         return readableRecords(false);
@@ -210,6 +211,7 @@ public final class PartitionHandle {
      * }</pre>
      *
      * @throws IllegalStateException if the partition has no leader that is ready
+     * @throws ClusterException if the records need more than half of the heap
      */
     public List<ReplicaRecord> readCommittedRecords() {
         return readableRecords(true);
@@ -239,8 +241,7 @@ public final class PartitionHandle {
 
     /** Returns the producers like {@link #producers()}, or an empty result if there is no leader that answers. */
     public Optional<List<ProducerState>> producersIfPresent() {
-        settle();
-        return inspection.producers();
+        return snapshotIfPresent().flatMap(inspection::producers);
     }
 
     /**
@@ -248,8 +249,7 @@ public final class PartitionHandle {
      * {@code kafka-transactions find-hanging} does (KIP-664). Empty if the leader or a coordinator does not answer.
      */
     public Optional<List<ProducerState>> orphanTransactionsIfKnown() {
-        settle();
-        return inspection.orphanTransactions();
+        return snapshotIfPresent().flatMap(inspection::orphanTransactions);
     }
 
     /**
@@ -318,6 +318,17 @@ public final class PartitionHandle {
 
     ClusterView settle() {
         return cluster.settling().await(Selection.partition(topic, partition));
+    }
+
+    /** Returns null if the partition does not exist or no node answers. The files of its replicas can still be read. */
+    @Nullable
+    PartitionState settledState() {
+        List<PartitionState> state = Selection.partition(topic, partition).in(settle());
+        return state.isEmpty() ? null : state.get(0);
+    }
+
+    PartitionInspection inspection() {
+        return inspection;
     }
 
     private PartitionState readable() {

@@ -3,13 +3,17 @@ package io.tidemark;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.content.files.ReplicaFiles;
+import io.tidemark.internal.content.files.StoredSegment;
+import io.tidemark.internal.content.records.HeapBudget;
 import io.tidemark.internal.observe.inspection.PartitionInspection;
+import io.tidemark.state.PartitionState;
 import io.tidemark.state.SegmentState;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives access to the segments of a partition on the disk of one broker. Each call reads the files again. The broker
@@ -48,30 +52,32 @@ public final class ReplicaSegments {
      * Returns the current segments in order; empty if the broker has no replica. Segments that retention or compaction
      * deletes during the call are left out.
      *
-     * @throws ClusterException if a file cannot be read; the message names it
+     * @throws ClusterException if a file cannot be read; the message names it. Also if the records need more than half of the heap
      */
     public List<SegmentState> snapshot() {
-        partition.settle();
-        SortedMap<Long, SortedMap<String, Long>> files =
-                inspection.isOfEarlierTopic(folder) ? new TreeMap<>() : ReplicaFiles.segmentFiles(folder);
-        if (files.isEmpty() && isEmptyReplica()) {
+        HeapBudget budget = inspection.budget();
+        return stored(partition.settledState()).stream()
+                .map(segment -> new SegmentState(
+                        segment.baseOffset(),
+                        segment.active(),
+                        segment.files(),
+                        segment.records().toList(budget)))
+                .toList();
+    }
+
+    /** @param state null if the partition does not exist or no node answers */
+    List<StoredSegment> stored(@Nullable PartitionState state) {
+        SortedMap<Long, SortedMap<String, Long>> files = inspection.isOfEarlierTopic(folder, brokerId, state)
+                ? new TreeMap<>()
+                : ReplicaFiles.segmentFiles(folder);
+        if (files.isEmpty() && state != null && state.logEndOffset(brokerId).equals(OptionalLong.of(0))) {
             // A replica of a large topic gets its files with its first record.
             files.put(0L, new TreeMap<>());
         }
         return files.entrySet().stream()
-                .map(segment -> new SegmentState(
-                        segment.getKey(),
-                        segment.getKey().equals(files.lastKey()),
-                        segment.getValue(),
-                        ReplicaFiles.recordsOfSegment(folder, segment.getKey())))
+                .map(segment -> new StoredSegment(
+                        folder, segment.getKey(), segment.getKey().equals(files.lastKey()), segment.getValue()))
                 .toList();
-    }
-
-    private boolean isEmptyReplica() {
-        return partition
-                .snapshotIfPresent()
-                .filter(state -> state.logEndOffset(brokerId).equals(OptionalLong.of(0)))
-                .isPresent();
     }
 
     /** Returns for example {@code segments of orders-0 on broker 1}. */

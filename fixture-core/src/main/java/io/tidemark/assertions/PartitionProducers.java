@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.ClusterLogs;
 import io.tidemark.PartitionHandle;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
@@ -13,6 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,15 +29,15 @@ record PartitionProducers(PartitionState state, List<ProducerState> all) {
 
     /** Returns the producers of a partition; empty if it does not exist or has no leader that answers. */
     static Optional<PartitionProducers> of(PartitionHandle partition) {
-        return partition.snapshotIfPresent().flatMap(state -> partition
-                .producersIfPresent()
+        return partition.snapshotIfPresent().flatMap(state -> ClusterLogs.inspection(partition)
+                .producers(state)
                 .map(producers -> new PartitionProducers(state, producers)));
     }
 
     /** Returns only the producers with an open transaction that no coordinator knows. */
     static Optional<PartitionProducers> orphansOf(PartitionHandle partition) {
-        return partition.snapshotIfPresent().flatMap(state -> partition
-                .orphanTransactionsIfKnown()
+        return partition.snapshotIfPresent().flatMap(state -> ClusterLogs.inspection(partition)
+                .orphanTransactions(state)
                 .map(producers -> new PartitionProducers(state, producers)));
     }
 
@@ -101,15 +104,17 @@ record PartitionProducers(PartitionState state, List<ProducerState> all) {
 
     /** Returns the open transactions without each one that has ended in a period, and with the first that has begun. */
     static List<PartitionProducers> openBetween(Period period, PartitionProducers first, PartitionProducers last) {
+        Set<OptionalLong> starts =
+                last.open().stream().map(ProducerState::transactionStartOffset).collect(Collectors.toSet());
         List<ProducerState> lasting = first.open().stream()
-                .filter(before -> last.open().stream()
-                        .anyMatch(now -> now.transactionStartOffset().equals(before.transactionStartOffset())))
+                .filter(before -> starts.contains(before.transactionStartOffset()))
                 .toList();
+        Set<Long> lastingIds = lasting.stream().map(ProducerState::producerId).collect(Collectors.toSet());
         List<ProducerState> more = new ArrayList<>(lasting);
         period.forEachNewRecord(first.state().name(), record -> {
             if (more.size() == lasting.size()
                     && record.transactionOutcome() != TransactionOutcome.PLAIN
-                    && lasting.stream().noneMatch(open -> open.producerId() == record.producerId())) {
+                    && !lastingIds.contains(record.producerId())) {
                 more.add(new ProducerState(
                         record.producerId(),
                         record.producerEpoch(),

@@ -1,22 +1,29 @@
 package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterLogs;
 import io.tidemark.ReplicaSegments;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.content.files.StoredSegment;
+import io.tidemark.internal.content.records.HeapBudget;
 import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
-import io.tidemark.state.SegmentState;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +41,12 @@ import org.jspecify.annotations.Nullable;
  */
 @ApiStatus.Stable
 public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaSegments> {
+    /** The search for repeated keys ends after so many repetitions. */
+    private static final int MOST_REPETITIONS = 100;
+
+    /** The memory for an entry of a map from a key to an offset, without the characters of the key. */
+    private static final int KEY_BYTES = 110;
+
     SegmentsAssert(ReplicaSegments segments, @Nullable Patience patience) {
         super(segments, SegmentsAssert.class, patience);
     }
@@ -62,7 +75,7 @@ public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaS
         List<Long> expected = Arrays.stream(baseOffsets).boxed().toList();
         return check(new Expectation<>("base offsets", expected.toString(), seen -> {
             List<Long> offsets =
-                    seen.all().stream().map(SegmentState::baseOffset).toList();
+                    seen.all().stream().map(StoredSegment::baseOffset).toList();
             if (offsets.equals(expected)) {
                 return new Met();
             }
@@ -107,33 +120,53 @@ public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaS
      */
     public SegmentsAssert hasSizes(long... bytes) {
         return check("bytes of each log", Arrays.stream(bytes).boxed().toList(), segments -> segments.stream()
-                .map(SegmentState::sizeInBytes)
+                .map(StoredSegment::sizeInBytes)
                 .toList());
     }
 
-    /** Verifies that each key occurs only once in all segments except the active one, which is so after compaction. */
+    /**
+     * Verifies that each key occurs only once in all segments except the active one, which is so after compaction.
+     *
+     * @throws io.tidemark.errors.ClusterException if the keys need more than half of the heap
+     */
     public SegmentsAssert isCompacted() {
-        return check(new Expectation<>("keys in the closed segments", "each of them once", seen -> {
-            SortedMap<String, List<Long>> offsets = new TreeMap<>();
-            for (SegmentState segment : seen.all()) {
-                if (!segment.active()) {
-                    for (ReplicaRecord record : segment.records()) {
-                        offsets.computeIfAbsent(
-                                        String.valueOf(ReplicaRecords.exactKey(record)), key -> new ArrayList<>())
-                                .add(record.offset());
-                    }
-                }
-            }
-            offsets.values().removeIf(found -> found.size() < 2);
-            return offsets.isEmpty() ? new Met() : new NotYet("more than once, at these offsets: " + offsets);
-        }));
+        return check(new Expectation<>("keys in the closed segments", "each of them once", this::judgeKeys));
     }
 
-    private static long bytes(List<SegmentState> segments) {
-        return segments.stream().mapToLong(SegmentState::sizeInBytes).sum();
+    private Verdict judgeKeys(Segments seen) {
+        HeapBudget budget = new HeapBudget("The keys in the " + actual, "Write fewer keys");
+        Map<String, Long> firstOffsets = new HashMap<>();
+        Predicate<ReplicaRecord> isRepeated = record -> {
+            String key = keyOf(record);
+            boolean isKnown = firstOffsets.putIfAbsent(key, record.offset()) != null;
+            budget.add(isKnown ? 0 : KEY_BYTES + key.length());
+            return isKnown;
+        };
+        SortedMap<String, List<Long>> offsets = new TreeMap<>();
+        AtomicInteger repetitions = new AtomicInteger();
+        Predicate<ReplicaRecord> note = record -> {
+            offsets.computeIfAbsent(keyOf(record), key -> new ArrayList<>(Collections.singleton(firstOffsets.get(key))))
+                    .add(record.offset());
+            return repetitions.incrementAndGet() < MOST_REPETITIONS;
+        };
+        boolean isComplete = seen.all().stream()
+                .filter(segment -> !segment.active())
+                .allMatch(segment -> segment.records().where(isRepeated).forEachWhile(note));
+        return offsets.isEmpty()
+                ? new Met()
+                : new NotYet("more than once, at these offsets: " + offsets
+                        + (isComplete ? "" : ", and perhaps at later ones"));
     }
 
-    private SegmentsAssert check(String what, Object expected, Function<List<SegmentState>, Object> actualOf) {
+    private static String keyOf(ReplicaRecord record) {
+        return String.valueOf(ReplicaRecords.exactKey(record));
+    }
+
+    private static long bytes(List<StoredSegment> segments) {
+        return segments.stream().mapToLong(StoredSegment::sizeInBytes).sum();
+    }
+
+    private SegmentsAssert check(String what, Object expected, Function<List<StoredSegment>, Object> actualOf) {
         return check(new Expectation<>(what, expected.toString(), seen -> {
             Object value = actualOf.apply(seen.all());
             return value.equals(expected) ? new Met() : new NotYet(value.toString());
@@ -158,19 +191,28 @@ public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaS
     private Optional<Segments> look() {
         return actual.partition()
                 .snapshotIfPresent()
-                .map(partition -> new Segments(partition, actual.snapshot()))
+                .map(partition -> new Segments(partition, ClusterLogs.segments(actual, partition)))
                 .filter(segments -> !segments.all().isEmpty());
     }
 
     /** The segments with the state of their partition. */
-    private record Segments(PartitionState partition, List<SegmentState> all) {
+    private record Segments(PartitionState partition, List<StoredSegment> all) {
         private static final int MOST_SHOWN = 10;
 
         @Override
         public String toString() {
             return partition + "\n"
-                    + all.stream().limit(MOST_SHOWN).map(SegmentState::toString).collect(Collectors.joining("\n"))
+                    + all.stream().limit(MOST_SHOWN).map(Segments::shown).collect(Collectors.joining("\n"))
                     + (all.size() > MOST_SHOWN ? "\nand so on, " + all.size() + " in all" : "");
+        }
+
+        /** Only a message needs the number of records. It is left out if the file has changed since the check. */
+        private static String shown(StoredSegment segment) {
+            long count = segment.records().count();
+            return "segment " + segment.baseOffset() + (segment.active() ? " (active)" : "") + ": "
+                    + segment.sizeInBytes() + " bytes, "
+                    + (segment.isUnchanged() ? TopicRecords.counted(count) + ", " : "")
+                    + segment.files().keySet();
         }
     }
 }

@@ -7,7 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.tidemark.Cluster;
 import io.tidemark.PartitionHandle;
 import io.tidemark.ReplicaSegments;
+import io.tidemark.broker.record.RecordBatch;
+import io.tidemark.errors.ClusterException;
 import io.tidemark.state.SegmentState;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -85,6 +90,30 @@ class SegmentsAssertIT {
         sendAt(partition, System.currentTimeMillis() + Duration.ofMinutes(20).toMillis(), "key", "in the next segment");
         assertThat(segments).hasBaseOffsets(0, 2);
         assertFails(() -> assertThat(segments).isCompacted(), "more than once, at these offsets: {key=[0, 1]}");
+    }
+
+    @Test
+    void assertionsOnFilesReadNoRecords() throws Exception {
+        PartitionHandle partition = cluster.partition(cluster.createTopic(topic -> {}), 0);
+        send(partition, "key", "first");
+        Path log = cluster.broker(1).logDirectory().resolve(partition + "/" + FIRST + ".log");
+        Files.write(log, new byte[RecordBatch.HEADER_BYTES], StandardOpenOption.WRITE);
+
+        assertThat(partition.segments(1)).hasSegments(1).hasSize(Files.size(log));
+        assertThatExceptionOfType(ClusterException.class).isThrownBy(partition.segments(1)::snapshot);
+    }
+
+    @Test
+    void theSearchForRepeatedKeysEndsEarly() throws Exception {
+        PartitionHandle partition =
+                cluster.partition(cluster.createTopic(topic -> topic.config("segment.ms", "60000")), 0);
+        for (int i = 0; i < 150; i++) {
+            var unused = producer.send(new ProducerRecord<>(partition.topic(), "key", "value"));
+        }
+        producer.flush();
+        sendAt(partition, System.currentTimeMillis() + Duration.ofMinutes(2).toMillis(), "key", "in the next segment");
+
+        assertFails(() -> assertThat(partition.segments(1)).isCompacted(), "99, 100]}, and perhaps at later ones");
     }
 
     @Test

@@ -3,20 +3,15 @@ package io.tidemark.internal.content.files;
 import io.tidemark.broker.disk.FileSystemDisk;
 import io.tidemark.broker.log.directory.PartitionMetadata;
 import io.tidemark.broker.record.CorruptBatchException;
-import io.tidemark.broker.record.LogRecord;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.errors.ClusterException;
-import io.tidemark.internal.content.records.ReplicaRecords;
-import io.tidemark.state.ReplicaRecord;
 import java.io.IOException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -59,12 +54,6 @@ public final class ReplicaFiles {
         };
     }
 
-    /** Returns the batches of one segment; none if it does not exist. */
-    public static BatchSource batchesOfSegment(Path folder, long baseOffset) {
-        return (fromOffset, take) -> SegmentFile.read(
-                segment(folder, baseOffset), fromOffset, batch -> batch.nextOffset() <= fromOffset || take.test(batch));
-    }
-
     /** Passes every batch in the segments to {@code take}, in order, including transaction markers. */
     public static void forEachBatch(Path folder, Consumer<RecordBatch> take) {
         batches(folder).forEach(take);
@@ -73,13 +62,6 @@ public final class ReplicaFiles {
     /** Passes on all {@link #intactBatches}. */
     public static void forEachIntactBatch(Path folder, Consumer<RecordBatch> take) {
         intactBatches(folder).forEach(take);
-    }
-
-    /** Returns the records of one segment, without transaction markers. */
-    public static List<ReplicaRecord> recordsOfSegment(Path folder, long baseOffset) {
-        List<ReplicaRecord> records = new ArrayList<>();
-        batchesOfSegment(folder, baseOffset).forEach(batch -> addRecords(batch, records));
-        return records;
     }
 
     /** Returns the id of the topic to which a folder belongs; empty if the folder does not say. */
@@ -137,13 +119,5 @@ public final class ReplicaFiles {
     private static String nameOf(long baseOffset) {
         String digits = Long.toString(baseOffset);
         return "0".repeat(NAME_DIGITS - digits.length()) + digits;
-    }
-
-    private static void addRecords(RecordBatch batch, List<ReplicaRecord> records) {
-        if (!batch.isControl()) {
-            for (LogRecord record : batch.records()) {
-                records.add(ReplicaRecords.of(batch, record));
-            }
-        }
     }
 }

@@ -37,11 +37,16 @@ public final class HeapBudget {
 
     /** Adds a record that is kept. */
     public void add(ReplicaRecord record) {
+        add(sizeOf(record));
+    }
+
+    /** Returns the memory that a record takes. */
+    public static long sizeOf(ReplicaRecord record) {
         long size = RECORD_BYTES + sizeOf(record.key()) + sizeOf(record.value());
         for (ReplicaRecord.Header header : record.headers()) {
             size += HEADER_BYTES + header.name().length() + sizeOf(header.value());
         }
-        add(size);
+        return size;
     }
 
     /**

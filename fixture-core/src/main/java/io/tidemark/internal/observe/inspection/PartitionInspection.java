@@ -22,13 +22,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the state, the records and the producers of a partition. Records come from the files of the brokers.
@@ -70,12 +69,12 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
 
     /** Selects all records in the log of one broker, committed or not. Takes a view of the cluster. */
     public RecordScan on(int brokerId) {
-        return RecordScan.of(batchesOn(brokerId));
+        return on(brokerId, null);
     }
 
-    /** Selects the records of {@link #on(int)} for a caller that has the state of the partition. Takes no view. */
-    public RecordScan on(int brokerId, PartitionState state) {
-        return RecordScan.of(batchesOn(brokerId, state));
+    /** Selects the records of {@link #on(int)} for a caller that has the state of the partition. Takes a view only for null. */
+    public RecordScan on(int brokerId, @Nullable PartitionState state) {
+        return RecordScan.of(batchesOn(nodes.broker(brokerId), state));
     }
 
     /** Selects the records that a consumer can read in a state. Takes no view. */
@@ -109,8 +108,13 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
 
     /** Returns the transaction markers in the log of one broker. */
     public List<TransactionMarker> markersOn(int brokerId) {
+        return markersOn(brokerId, null);
+    }
+
+    /** Returns the same markers, and takes a view only if the state is null. */
+    public List<TransactionMarker> markersOn(int brokerId, @Nullable PartitionState state) {
         List<TransactionMarker> markers = new ArrayList<>();
-        batchesOn(brokerId).forEach(batch -> {
+        batchesOn(nodes.broker(brokerId), state).forEach(batch -> {
             EndTransactionMarker marker = EndTransactionMarker.of(batch);
             if (marker != null) {
                 markers.add(new TransactionMarker(
@@ -123,34 +127,19 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
         return List.copyOf(markers);
     }
 
-    private BatchSource batchesOn(int brokerId) {
-        return batchesOn(nodes.broker(brokerId), this::isOfEarlierTopic);
-    }
-
-    /** A broker that has reported its replica in this state has the folder of this topic, and not that of an earlier one. */
-    private BatchSource batchesOn(int brokerId, PartitionState state) {
-        return batchesOn(
-                nodes.broker(brokerId),
-                folder -> state.logEndOffset(brokerId).isEmpty()
-                        && ReplicaFiles.topicId(folder)
-                                .filter(id -> !id.toString().equals(state.topicId()))
-                                .isPresent());
-    }
-
     /** Opens the log at the first read, because some backends have to copy it. */
-    private BatchSource batchesOn(Node broker, Predicate<Path> isOfEarlierTopic) {
+    private BatchSource batchesOn(Node broker, @Nullable PartitionState state) {
         AtomicReference<BatchSource> opened = new AtomicReference<>();
-        return (fromOffset, take) -> opened.updateAndGet(
-                        known -> known != null ? known : open(broker, isOfEarlierTopic))
+        return (fromOffset, take) -> opened.updateAndGet(known -> known != null ? known : open(broker, state))
                 .read(fromOffset, take);
     }
 
-    private BatchSource open(Node broker, Predicate<Path> isOfEarlierTopic) {
+    private BatchSource open(Node broker, @Nullable PartitionState state) {
         if (broker.hasTiers() && broker.state() == NodeState.RUNNING && !InternalTopics.contains(partition.topic())) {
             return new TierInspection(broker, partition)::read;
         }
         Path folder = broker.recordsOf(partition);
-        if (isOfEarlierTopic.test(folder)) {
+        if (isOfEarlierTopic(folder, broker.id(), state)) {
             return (fromOffset, take) -> {};
         }
         // A power loss may have torn the log, which the next start cuts there.
@@ -162,12 +151,23 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
     /**
      * Returns true if a folder belongs to a deleted topic with this name. A broker that is down still has such a folder if
      * it has missed the deletion, or if a power loss has undone it.
+     *
+     * @param state null to take a view
      */
-    public boolean isOfEarlierTopic(Path folder) {
-        Optional<Uuid> stored = ReplicaFiles.topicId(folder);
-        MetadataReport metadata = stored.isEmpty() ? null : nodes.view().metadata();
+    public boolean isOfEarlierTopic(Path folder, int brokerId, @Nullable PartitionState state) {
+        if (state != null && state.logEndOffset(brokerId).isPresent()) {
+            // A state has only the replicas with the id of its topic.
+            return false;
+        }
+        Optional<String> stored = ReplicaFiles.topicId(folder).map(Uuid::toString);
+        String current = stored.isEmpty() ? null : state != null ? state.topicId() : currentTopicId();
+        return current != null && !stored.equals(Optional.of(current));
+    }
+
+    private @Nullable String currentTopicId() {
+        MetadataReport metadata = nodes.view().metadata();
         MetadataReport.Topic current = metadata == null ? null : metadata.topic(partition.topic());
-        return current != null && !stored.equals(Optional.of(current.id()));
+        return current == null ? null : current.id().toString();
     }
 
     /** Returns the records below the high watermark. */
@@ -215,22 +215,20 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
 
     /** Returns the producers that the leader knows; empty if no leader answers. */
     public Optional<List<ProducerState>> producers() {
-        OptionalInt leader = leaderInOffice();
-        return leader.isEmpty()
+        return stateIfPresent().flatMap(this::producers);
+    }
+
+    /** Returns the producers that the leader of a state knows; empty if it is not ready or does not answer. */
+    public Optional<List<ProducerState>> producers(PartitionState state) {
+        return state.highWatermark().isEmpty()
                 ? Optional.empty()
-                : TransactionInspection.producers(nodes.broker(leader.getAsInt()), partition);
+                : TransactionInspection.producers(nodes.broker(state.leader().orElseThrow()), partition);
     }
 
     /** Returns the open transactions that no coordinator knows; empty if the leader or a coordinator does not answer. */
-    public Optional<List<ProducerState>> orphanTransactions() {
-        OptionalInt leader = leaderInOffice();
-        return leader.isEmpty() ? Optional.empty() : TransactionInspection.hanging(nodes, partition, leader.getAsInt());
-    }
-
-    private OptionalInt leaderInOffice() {
-        return stateIfPresent()
-                .filter(state -> state.highWatermark().isPresent())
-                .map(PartitionState::leader)
-                .orElse(OptionalInt.empty());
+    public Optional<List<ProducerState>> orphanTransactions(PartitionState state) {
+        return state.highWatermark().isEmpty()
+                ? Optional.empty()
+                : TransactionInspection.hanging(nodes, partition, state.leader().orElseThrow());
     }
 }

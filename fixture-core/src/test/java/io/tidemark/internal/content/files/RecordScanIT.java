@@ -31,7 +31,7 @@ class RecordScanIT {
         Producer<String, String> producer =
                 cluster.clients().producer(String.class, String.class, Map.of("max.request.size", "4000000"));
         // The first chunk ends inside the header of the second batch.
-        List<Integer> sizes = List.of((1 << 20) - 100, 3_000_000, 1, 700_000, 700_000, 2);
+        List<Integer> sizes = List.of(SegmentFile.CHUNK_BYTES - 100, 3_000_000, 1, 700_000, 700_000, 2);
         for (int size : sizes) {
             producer.send(new ProducerRecord<>("orders", "x".repeat(size))).get();
         }

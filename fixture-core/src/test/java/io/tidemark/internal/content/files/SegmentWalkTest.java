@@ -60,13 +60,42 @@ class SegmentWalkTest {
         assertThat(offsets(() -> {})).containsExactly(0L, 1L, 0L, 3L);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void eachRecordFromAnOffsetIsReadOnceIfACompactionOvertakesTheReader(int steps) {
+        assertThat(offsets(steps % 2, () -> compact(steps)))
+                .isEqualTo(List.of(0L, 1L, 2L, 3L).subList(steps % 2, 4));
+    }
+
+    @Test
+    void segmentsOutsideOfARangeAreNotRead() throws IOException {
+        Files.write(segment(1), new byte[100]);
+        Files.write(segment(3), new byte[100]);
+
+        assertThat(RecordScan.of(ReplicaFiles.batches(folder)).from(2).below(3).count())
+                .isEqualTo(1);
+    }
+
+    @Test
+    void intactBatchesEndAtDamageBeforeTheOffset() throws IOException {
+        Files.write(segment(1), new byte[100]);
+
+        assertThat(RecordScan.of(ReplicaFiles.intactBatches(folder)).from(2).count())
+                .isZero();
+    }
+
     private List<Long> offsets(Runnable afterFirstBatch) {
+        return offsets(BatchSource.START, afterFirstBatch);
+    }
+
+    private List<Long> offsets(long fromOffset, Runnable afterFirstBatch) {
         List<Long> offsets = new ArrayList<>();
-        ReplicaFiles.forEachBatch(folder, batch -> {
+        ReplicaFiles.batches(folder).read(fromOffset, batch -> {
             offsets.add(batch.baseOffset());
             if (offsets.size() == 1) {
                 afterFirstBatch.run();
             }
+            return true;
         });
         return offsets;
     }
