@@ -25,6 +25,7 @@ public final class FeatureBenchmark {
     private static List<Series> all() {
         List<Series> all = new ArrayList<>();
         // Each class with series has a line here.
+        all.addAll(LogSeries.all());
         return all;
     }
 
