@@ -121,6 +121,8 @@ public final class GuardedServer implements AutoCloseable {
             count = exchange.getRequestBody().read(skipped);
         }
         exchange.getResponseHeaders().set("Content-Type", contentType);
+        // The JDK's server writes headers and body separately. On a reused connection, Nagle's algorithm adds 40 ms.
+        exchange.getResponseHeaders().set("Connection", "close");
         exchange.sendResponseHeaders(status, body.length);
         exchange.getResponseBody().write(body);
     }

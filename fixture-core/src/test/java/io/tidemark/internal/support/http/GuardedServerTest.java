@@ -31,6 +31,18 @@ class GuardedServerTest {
         }
     }
 
+    /** On a reused connection, each response would wait 40 ms for a delayed ACK. */
+    @Test
+    void responseEndsAConnectionThatTheClientWouldKeep() throws IOException {
+        try (GuardedServer server =
+                        serve(exchange -> GuardedServer.send(exchange, 200, "text/plain", "done".getBytes(UTF_8)));
+                Socket client = post(server, "localhost", 0)) {
+            assertThat(new String(client.getInputStream().readAllBytes(), UTF_8))
+                    .contains("Connection: close")
+                    .endsWith("done");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void closeEndsTheThreadAndTheConnectionOfAWaitingRequest(boolean hasTimeout) throws Exception {
@@ -71,7 +83,7 @@ class GuardedServerTest {
     private static Socket post(GuardedServer server, String host, int bodyBytes) throws IOException {
         Socket client = new Socket(GuardedServer.LOOPBACK, server.port());
         client.setSoTimeout(30_000);
-        String head = "POST / HTTP/1.1\r\nHost: " + host + "\r\nConnection: close\r\nContent-Length: " + bodyBytes;
+        String head = "POST / HTTP/1.1\r\nHost: " + host + "\r\nContent-Length: " + bodyBytes;
         client.getOutputStream().write((head + "\r\n\r\n").getBytes(UTF_8));
         client.getOutputStream().write(new byte[bodyBytes]);
         return client;

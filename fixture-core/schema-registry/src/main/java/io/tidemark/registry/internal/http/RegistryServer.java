@@ -213,8 +213,6 @@ public final class RegistryServer implements AutoCloseable {
         boolean isPlain = isApicurio(exchange)
                 || "application/json".equals(exchange.getRequestHeaders().getFirst("Accept"));
         String type = isPlain ? "application/json" : "application/vnd.schemaregistry.v1+json";
-        // The JDK's server writes headers and body separately. On a reused connection, Nagle's algorithm adds 40 ms.
-        exchange.getResponseHeaders().set("Connection", "close");
         GuardedServer.send(exchange, status, type, body);
     }
 
