@@ -46,19 +46,33 @@ final class JsonWriter {
 
     private void addString(String text) {
         json.append('"');
-        text.codePoints().forEach(sign -> {
-            int escape = "\"\\\b\f\n\r\t".indexOf(sign);
-            if (escape >= 0) {
-                json.append('\\').append("\"\\bfnrt".charAt(escape));
-            } else if (sign < ' ') {
-                json.append("\\u%04X".formatted(sign));
-            } else if (sign >= Character.MIN_SURROGATE && sign <= Character.MAX_SURROGATE) {
-                // Half of a surrogate pair can be written as an escape, but not in UTF-8.
-                json.append("\\u").append(Integer.toHexString(sign));
-            } else {
-                json.appendCodePoint(sign);
+        int copied = 0;
+        int position = 0;
+        while (position < text.length()) {
+            int sign = text.codePointAt(position);
+            int end = position + Character.charCount(sign);
+            // Half of a surrogate pair can be written as an escape, but not in UTF-8.
+            if (sign < ' '
+                    || sign == '"'
+                    || sign == '\\'
+                    || sign >= Character.MIN_SURROGATE && sign <= Character.MAX_SURROGATE) {
+                json.append(text, copied, position);
+                addEscaped(sign);
+                copied = end;
             }
-        });
-        json.append('"');
+            position = end;
+        }
+        json.append(copied == 0 ? text : text.substring(copied)).append('"');
+    }
+
+    private void addEscaped(int sign) {
+        int escape = "\"\\\b\f\n\r\t".indexOf(sign);
+        if (escape >= 0) {
+            json.append('\\').append("\"\\bfnrt".charAt(escape));
+        } else if (sign < ' ') {
+            json.append("\\u%04X".formatted(sign));
+        } else {
+            json.append("\\u").append(Integer.toHexString(sign));
+        }
     }
 }
