@@ -4,14 +4,12 @@ import io.tidemark.broker.text.JsonValue;
 import io.tidemark.registry.internal.format.ParsedSchema;
 import io.tidemark.registry.internal.store.RegistryState;
 import io.tidemark.registry.internal.store.SchemaStore;
-import io.tidemark.registry.internal.store.SubjectName;
 import io.tidemark.registry.schema.SchemaVersion;
 import io.tidemark.state.DecodedData;
 import io.tidemark.state.ReplicaRecord;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -113,35 +111,26 @@ record RecordDecoder(
      */
     private @Nullable SchemaVersion readId(
             RegistryState state, ByteBuffer bytes, String usualSubject, boolean hasHeader) throws IOException {
-        boolean hasSubject = !state.versions(usualSubject, false).isEmpty();
-        List<SchemaVersion> found;
+        Optional<SchemaVersion> found;
         String reason;
         // A small number begins with a zero too, and binary data may begin with anything.
-        boolean expectsSchema = hasSubject || hasHeader;
+        boolean expectsSchema = hasHeader;
         if (bytes.remaining() >= ID_PREFIX_BYTES && bytes.get(0) == 0) {
             int id = bytes.position(1).getInt();
-            found = state.all(true)
-                    .filter(version -> version.id() == id || version.globalId() == id)
-                    .toList();
+            found = state.ofRecord(id, usualSubject);
             reason = "the registry has no schema with the id " + id;
             expectsSchema |= bytes.limit() > Long.BYTES && id > 0 && id < MAX_LIKELY_ID;
         } else if (bytes.remaining() >= GUID_PREFIX_BYTES && bytes.get(0) == 1) {
             UUID guid = new UUID(bytes.position(1).getLong(), bytes.getLong());
-            found = state.withGuid(guid.toString());
+            found = state.ofRecord(guid, usualSubject);
             reason = "the registry has no schema with the GUID " + guid;
         } else {
-            found = List.of();
+            found = Optional.empty();
             reason = "it does not begin with a magic byte and the id of a schema";
         }
-        if (found.isEmpty() && expectsSchema) {
+        if (found.isEmpty() && (expectsSchema || state.hasSubject(usualSubject))) {
             throw new IOException(reason);
         }
-        // Several contexts may have the id.
-        Comparator<SubjectName> likeliestFirst = Comparator.comparing(
-                        (SubjectName subject) -> !subject.name().equals(usualSubject))
-                .thenComparing(SubjectName::context);
-        return found.stream()
-                .min(Comparator.comparing(version -> SubjectName.of(version.subject()), likeliestFirst))
-                .orElse(null);
+        return found.orElse(null);
     }
 }

@@ -25,7 +25,7 @@ public final class SubjectAssert extends AbstractAssert<SubjectAssert, SubjectHa
 
     /** Verifies that the subject has a version that is not deleted. */
     public SubjectAssert exists() {
-        return check(!actual.versions().isEmpty(), "exist", "the subjects are " + actual.allSubjects());
+        return actual.versions().isEmpty() ? check(false, "exist", "the subjects are " + actual.allSubjects()) : this;
     }
 
     /** Verifies that the subject has no versions, or only deleted ones. */

@@ -3,6 +3,7 @@ package io.tidemark.registry.internal.http;
 import io.tidemark.broker.text.JsonValue;
 import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.registry.internal.format.Json;
+import io.tidemark.registry.internal.store.Candidate;
 import io.tidemark.registry.internal.store.Registration;
 import io.tidemark.registry.internal.store.SchemaJson;
 import io.tidemark.registry.internal.store.SchemaStore;
@@ -13,8 +14,10 @@ import io.tidemark.registry.schema.SchemaReference;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaVersion;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -31,11 +34,9 @@ record ApicurioApi(SchemaStore store) {
         routes.add("POST", ROOT + "/search/versions", this::search);
         routes.add("GET", version, call -> metadata(version(call)));
         addContent(routes, version, "/content", this::version);
-        addContent(routes, ROOT + "/ids/contentIds/*", "", call -> store.state()
-                .withId(call.id(), SubjectName.of(""))
-                .get(0));
+        addContent(routes, ROOT + "/ids/contentIds/*", "", call -> store.state().withId(call.id(), SubjectName.of("")));
         addContent(routes, ROOT + "/ids/globalIds/*", "", call -> store.state()
-                .first("global id " + call.path(), one -> one.globalId() == call.id()));
+                .withGlobalId(call.id(), call.path().toString()));
     }
 
     /** Returns the body of an error (RFC 9457). */
@@ -128,25 +129,29 @@ record ApicurioApi(SchemaStore store) {
             throw RegistryError.UNSUPPORTED.exception(
                     "Tidemark's schema registry searches only one artifact: add the parameter [artifactId]");
         }
-        List<JsonObject> found =
-                store.state().versions(subject(call.parameter("groupId"), call.parameter("artifactId")), false).stream()
-                        .filter(version -> hasContent(version, call))
-                        .sorted(Comparator.comparingInt(SchemaVersion::globalId).reversed())
-                        .map(ApicurioApi::metadata)
-                        .toList();
+        String subject = subject(call.parameter("groupId"), call.parameter("artifactId"));
+        // A search has no references, so the content is read with those of each version. Most versions have the same.
+        Map<SchemaSource, Optional<Candidate>> readings = new HashMap<>();
+        List<JsonObject> found = store.state().versions(subject, false).stream()
+                .filter(version -> readings.computeIfAbsent(
+                                new SchemaSource(
+                                        version.schema().type(),
+                                        call.body(),
+                                        version.schema().references()),
+                                content -> candidate(subject, content))
+                        .flatMap(content -> content.findIn(List.of(version), call.flag("canonical")))
+                        .isPresent())
+                .sorted(Comparator.comparingInt(SchemaVersion::globalId).reversed())
+                .map(ApicurioApi::metadata)
+                .toList();
         return Map.of("count", found.size(), "versions", call.page(found.stream()));
     }
 
-    /** A search has no references, so the content is read with those of each version. */
-    private boolean hasContent(SchemaVersion version, RestCall call) {
-        SchemaSource wanted = new SchemaSource(
-                version.schema().type(), call.body(), version.schema().references());
+    private Optional<Candidate> candidate(String subject, SchemaSource content) {
         try {
-            return store.candidate(version.subject(), wanted)
-                    .findIn(List.of(version), call.flag("canonical"))
-                    .isPresent();
+            return Optional.of(store.candidate(subject, content));
         } catch (RegistryException invalidWithTheseReferences) {
-            return false;
+            return Optional.empty();
         }
     }
 

@@ -40,14 +40,8 @@ record ConfluentApi(SchemaStore store) {
         routes.add("GET", "/subjects/*/metadata", call -> json(call, state -> withMetadata(state, call)));
         routes.add("GET", "/schemas", this::schemas);
         routes.add("GET", "/schemas/types", call -> SchemaType.values());
-        routes.add(
-                "GET",
-                "/schemas/ids/*",
-                call -> json(call, state -> withId(state, call).get(0)));
-        routes.add(
-                "GET",
-                "/schemas/ids/*/schema",
-                call -> text(call, withId(store.state(), call).get(0)));
+        routes.add("GET", "/schemas/ids/*", call -> json(call, state -> withId(state, call)));
+        routes.add("GET", "/schemas/ids/*/schema", call -> text(call, withId(store.state(), call)));
         routes.add(
                 "GET",
                 "/schemas/ids/*/subjects",
@@ -58,7 +52,10 @@ record ConfluentApi(SchemaStore store) {
                 call -> call.page(usesOfId(call).map(version -> JsonObject.EMPTY
                         .with("subject", version.subject())
                         .with("version", version.version()))));
-        routes.add("GET", "/schemas/guids/*", call -> json(call, state -> withGuid(state, call)));
+        routes.add(
+                "GET",
+                "/schemas/guids/*",
+                call -> json(call, state -> state.withGuid(call.path().get(0))));
         routes.add(
                 "POST",
                 "/compatibility/subjects/*/versions",
@@ -161,11 +158,6 @@ record ConfluentApi(SchemaStore store) {
                 .sorted());
     }
 
-    private static SchemaVersion withGuid(RegistryState state, RestCall call) {
-        String guid = call.path().get(0);
-        return state.first("GUID [" + guid + "]", state.withGuid(guid)::contains);
-    }
-
     private Object checkOneVersion(RestCall call) {
         // Build tools check the first schema of a subject against its latest version too.
         boolean isFirst = number(call) == SchemaReference.LATEST
@@ -208,12 +200,18 @@ record ConfluentApi(SchemaStore store) {
         return state.version(call.subject(), number(call), call.flag("deleted"));
     }
 
-    private static List<SchemaVersion> withId(RegistryState state, RestCall call) {
-        return state.withId(call.id(), SubjectName.of(call.parameter("subject"), call.context()));
+    private static SchemaVersion withId(RegistryState state, RestCall call) {
+        return state.withId(call.id(), subjectOfId(call));
     }
 
     private Stream<SchemaVersion> usesOfId(RestCall call) {
-        return withId(store.state(), call).stream().filter(version -> call.flag("deleted") || !version.isDeleted());
+        return store.state()
+                .usesOfId(call.id(), subjectOfId(call))
+                .filter(version -> call.flag("deleted") || !version.isDeleted());
+    }
+
+    private static SubjectName subjectOfId(RestCall call) {
+        return SubjectName.of(call.parameter("subject"), call.context());
     }
 
     private JsonValue json(RestCall call, Function<RegistryState, SchemaVersion> find) {

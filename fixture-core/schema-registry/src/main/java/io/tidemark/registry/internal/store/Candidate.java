@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * A valid schema that a client wants to register, find or check.
@@ -19,46 +21,64 @@ import java.util.function.Function;
  * @param parser parses registered versions
  */
 public record Candidate(
-        String subject, SchemaSource schema, ParsedSchema parsed, Function<SchemaVersion, ParsedSchema> parser) {
+        String subject, SchemaSource schema, HashedSchema hashed, Function<SchemaVersion, HashedSchema> parser) {
+    ParsedSchema parsed() {
+        return hashed.parsed();
+    }
+
     /**
      * Returns the latest of some versions that is this schema. A schema without references also finds its equal with them.
      * With {@code normalize}, a version that differs only in details is found if there is no better one.
      */
     public Optional<SchemaVersion> findIn(List<SchemaVersion> versions, boolean normalize) {
-        return registeredIn(versions, normalize).or(() -> versions.stream()
-                .filter(version -> normalize && isOtherNotationOf(version))
-                .reduce((older, newer) -> newer));
+        return findIn(versions, normalize, any -> true);
+    }
+
+    /** @param isWanted is asked only about the versions that are this schema */
+    Optional<SchemaVersion> findIn(List<SchemaVersion> versions, boolean normalize, Predicate<SchemaVersion> isWanted) {
+        return registeredIn(versions, normalize, isWanted)
+                .or(() ->
+                        latest(versions, version -> normalize && isOtherNotationOf(version) && isWanted.test(version)));
     }
 
     /** Returns the latest of some versions that makes it unnecessary to add this schema. */
-    Optional<SchemaVersion> registeredIn(List<SchemaVersion> versions, boolean normalize) {
-        return versions.stream()
-                .filter(version -> isSame(version, normalize) || isResolvedFormOf(version))
-                .reduce((older, newer) -> newer);
+    Optional<SchemaVersion> registeredIn(
+            List<SchemaVersion> versions, boolean normalize, Predicate<SchemaVersion> isWanted) {
+        return latest(
+                versions,
+                version -> (isSame(version, normalize) || isResolvedFormOf(version)) && isWanted.test(version));
+    }
+
+    private static Optional<SchemaVersion> latest(List<SchemaVersion> versions, Predicate<SchemaVersion> condition) {
+        return IntStream.rangeClosed(1, versions.size())
+                .mapToObj(fromEnd -> versions.get(versions.size() - fromEnd))
+                .filter(condition)
+                .findFirst();
     }
 
     boolean isSame(SchemaVersion version, boolean normalize) {
         return schema.equals(version.schema())
-                || normalize && isOtherNotationOf(version) && parsed.isServedBy(parser.apply(version));
+                || normalize
+                        && isOtherNotationOf(version)
+                        && parsed().isServedBy(parser.apply(version).parsed());
     }
 
     private boolean isOtherNotationOf(SchemaVersion version) {
         SchemaSource other = version.schema();
         return schema.type() == other.type()
-                && Set.copyOf(schema.references()).equals(Set.copyOf(other.references()))
-                && readable(version)
-                        .filter(stored -> parsed.normalized().equals(stored.normalized()))
-                        .isPresent();
+                && (schema.references().equals(other.references())
+                        || Set.copyOf(schema.references()).equals(Set.copyOf(other.references())))
+                && readable(version).filter(hashed::hasNormalizedFormOf).isPresent();
     }
 
     private boolean isResolvedFormOf(SchemaVersion version) {
         return schema.references().isEmpty()
-                && parsed.resolved().isPresent()
-                && parsed.resolved().equals(readable(version).flatMap(ParsedSchema::resolved));
+                && hashed.hasResolvedForm()
+                && readable(version).filter(hashed::hasResolvedFormOf).isPresent();
     }
 
     /** A stored schema that cannot be read must not hide the others. */
-    private Optional<ParsedSchema> readable(SchemaVersion version) {
+    private Optional<HashedSchema> readable(SchemaVersion version) {
         try {
             return Optional.of(parser.apply(version));
         } catch (RegistryException unreadable) {
@@ -76,12 +96,12 @@ public record Candidate(
         int first = level.isTransitive() ? 0 : Math.max(0, versions.size() - 1);
         for (SchemaVersion version : versions.subList(first, versions.size())) {
             if (level.isBackward()) {
-                Formats.violations(parsed, parser.apply(version))
+                Formats.violations(parsed(), parser.apply(version).parsed())
                         .forEach(violation -> found.add(
                                 "the new schema cannot read data of version " + version.version() + ": " + violation));
             }
             if (level.isForward()) {
-                Formats.violations(parser.apply(version), parsed)
+                Formats.violations(parser.apply(version).parsed(), parsed())
                         .forEach(violation -> found.add(
                                 "version " + version.version() + " cannot read data of the new schema: " + violation));
             }

@@ -20,10 +20,10 @@ final class ParsedSchemas {
     private final Map<SchemaVersion, Parsed> cache = new ConcurrentHashMap<>();
 
     /** @param depth the length of the longest chain of references */
-    private record Parsed(ParsedSchema schema, List<SchemaReference> references, int depth) {}
+    private record Parsed(HashedSchema schema, List<SchemaReference> references, int depth) {}
 
     ParsedSchema of(RegistryState state, SchemaVersion version) {
-        return stored(state, version).schema();
+        return stored(state, version).schema().parsed();
     }
 
     private Parsed stored(RegistryState state, SchemaVersion version) {
@@ -51,9 +51,9 @@ final class ParsedSchemas {
         SchemaLimits.require(parsed.depth(), SchemaLimits.MAX_REFERENCE_DEPTH, "levels of references");
         return new Candidate(
                 subject,
-                new SchemaSource(source.type(), parsed.schema().canonical(), parsed.references()),
+                new SchemaSource(source.type(), parsed.schema().parsed().canonical(), parsed.references()),
                 parsed.schema(),
-                version -> of(state, version));
+                version -> stored(state, version).schema());
     }
 
     /** Returns a candidate with another text and the same references. */
@@ -76,13 +76,13 @@ final class ParsedSchemas {
             }
             Parsed parsed = stored(state, target);
             depth = Math.max(depth, parsed.depth() + 1);
-            referenced.put(reference.name(), parsed.schema());
+            referenced.put(reference.name(), parsed.schema().parsed());
             references.add(new SchemaReference(reference.name(), reference.subject(), target.version()));
         }
         ParsedSchema parsed = isStored
                 ? Formats.parseStored(source.type(), source.text(), referenced)
                 : Formats.parse(source.type(), source.text(), referenced);
-        return new Parsed(parsed, references, depth);
+        return new Parsed(new HashedSchema(parsed), references, depth);
     }
 
     private static SchemaVersion target(RegistryState state, String subject, SchemaReference reference) {

@@ -62,11 +62,10 @@ public record Registration(
                 .inheriting(id < 0 ? state.latestContract(subject) : Contract.NONE);
         Optional<SchemaVersion> existing = candidate
                 .registeredIn(
-                        versions.stream()
-                                .filter(old -> contract == null
-                                        || wanted.finds(state.stored(old).contract()))
-                                .toList(),
-                        normalize)
+                        versions,
+                        normalize,
+                        old -> contract == null
+                                || wanted.finds(state.stored(old).contract()))
                 .filter(same -> (id < 0 || id == same.id()) && (version < 1 || version == same.version()));
         if (existing.isPresent()) {
             return state.stored(existing.get());
@@ -84,10 +83,11 @@ public record Registration(
         SubjectName name = SubjectName.of(subject);
         int number = newVersion(state, subject);
         Contract numbered = id < 0 ? wanted.numbered(number) : wanted;
-        Optional<SchemaVersion> same = state.all(true)
+        // The normalized forms have no index, because a start would have to parse every stored schema for it.
+        Optional<SchemaVersion> same = (normalize ? state.all(true) : state.withSchema(candidate.schema()))
                 .filter(other -> name.isInContext(other)
-                        && numbered.isSameAs(state.stored(other).contract())
-                        && candidate.isSame(other, normalize))
+                        && candidate.isSame(other, normalize)
+                        && numbered.isSameAs(state.stored(other).contract()))
                 .findFirst();
         SchemaVersion added = new SchemaVersion(
                 subject,
@@ -123,7 +123,7 @@ public record Registration(
     }
 
     private int newId(RegistryState state, SubjectName subject) {
-        if (state.all(true).anyMatch(other -> other.id() == id && subject.isInContext(other))) {
+        if (state.hasId(id, subject)) {
             throw RegistryError.NOT_PERMITTED.exception("Id [" + id + "] belongs to another schema");
         }
         return id < 0 ? state.nextId(subject) : id;

@@ -4,20 +4,19 @@ import io.tidemark.broker.text.JsonValue;
 import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.registry.internal.format.Formats;
 import io.tidemark.registry.internal.format.Json;
+import io.tidemark.registry.internal.store.VersionIndex.Field;
+import io.tidemark.registry.internal.store.VersionIndex.Term;
 import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.RegistryError;
 import io.tidemark.registry.schema.SchemaReference;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaVersion;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.Optional;
 import java.util.UUID;
-import java.util.function.Predicate;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,12 +25,14 @@ public final class RegistryState {
     /** Far from the schema ids, so that a client that confuses the two fails in the smallest test. */
     private static final int GLOBAL_ID_BASE = 100_000;
 
-    private final SortedMap<String, SortedMap<Integer, SchemaVersion>> subjects = new TreeMap<>();
-    private final Map<SchemaVersion, StoredVersion> stored = new HashMap<>();
-    private final Map<String, Compatibility> levels = new HashMap<>();
-    private final Map<String, Mode> modes = new HashMap<>();
-    private final SortedMap<String, Integer> lastIdByContext = new TreeMap<>(Map.of(SubjectName.DEFAULT_CONTEXT, 0));
     private final Compatibility defaultLevel;
+
+    // Only after() assigns these fields, before it returns the new state.
+    private VersionIndex index = VersionIndex.EMPTY;
+    private SortedTree<String, Compatibility> levels = new SortedTree<>();
+    private SortedTree<String, Mode> modes = new SortedTree<>();
+    private SortedTree<String, Integer> lastIdByContext =
+            new SortedTree<String, Integer>().with(SubjectName.DEFAULT_CONTEXT, 0);
     private int lastGlobalId = GLOBAL_ID_BASE;
 
     RegistryState(Compatibility defaultLevel) {
@@ -40,11 +41,10 @@ public final class RegistryState {
 
     RegistryState after(List<StoreRecord> records) {
         RegistryState next = new RegistryState(defaultLevel);
-        subjects.forEach((subject, versions) -> next.subjects.put(subject, new TreeMap<>(versions)));
-        next.stored.putAll(stored);
-        next.levels.putAll(levels);
-        next.modes.putAll(modes);
-        next.lastIdByContext.putAll(lastIdByContext);
+        next.index = index;
+        next.levels = levels;
+        next.modes = modes;
+        next.lastIdByContext = lastIdByContext;
         next.lastGlobalId = lastGlobalId;
         for (StoreRecord record : records) {
             try {
@@ -64,27 +64,24 @@ public final class RegistryState {
         switch (key.path("keytype").text()) {
             case "SCHEMA" -> replaySchema(subject, key.path("version").intOr(0), value);
             case "CONFIG" ->
-                levels.compute(
+                levels = levels.with(
                         subject,
-                        (name, old) -> value == null
+                        value == null
                                 ? null
                                 : Compatibility.valueOf(
                                         value.path("compatibilityLevel").text()));
             case "MODE" ->
-                modes.compute(
+                modes = modes.with(
                         subject,
-                        (name, old) -> value == null
-                                ? null
-                                : Mode.valueOf(value.path("mode").text()));
+                        value == null ? null : Mode.valueOf(value.path("mode").text()));
             case "NOOP" -> {}
             default -> throw new IllegalArgumentException("unknown keytype");
         }
     }
 
     private void replaySchema(String subject, int number, @Nullable JsonValue value) {
-        SortedMap<Integer, SchemaVersion> versions = subjects.computeIfAbsent(subject, name -> new TreeMap<>());
-        stored.remove(versions.remove(number));
         if (value == null) {
+            index = index.replacing(subject, number, null);
             return;
         }
         SchemaVersion version = new SchemaVersion(
@@ -94,12 +91,13 @@ public final class RegistryState {
                 value.path("globalId").intOr(0),
                 schemaOf(value),
                 value.path("deleted").text().equals("true"));
-        versions.put(number, version);
         UUID guid = value.path("guid").isAbsent()
                 ? version.guid()
                 : UUID.fromString(value.path("guid").text());
-        stored.put(version, new StoredVersion(version, Contract.of(value), guid));
-        lastIdByContext.merge(SubjectName.of(subject).context(), version.id(), Math::max);
+        index = index.replacing(subject, number, new StoredVersion(version, Contract.of(value), guid));
+        String context = SubjectName.of(subject).context();
+        lastIdByContext = lastIdByContext.with(
+                context, Math.max(version.id(), lastIdByContext.get(context).orElse(version.id())));
         lastGlobalId = Math.max(lastGlobalId, version.globalId());
     }
 
@@ -117,7 +115,16 @@ public final class RegistryState {
 
     /** Returns a version of this state with its contract and GUID. */
     public StoredVersion stored(SchemaVersion version) {
-        return Objects.requireNonNull(stored.get(version), "the version is of another state");
+        return find(version).orElseThrow(() -> new IllegalArgumentException("The version is of another state"));
+    }
+
+    boolean has(SchemaVersion version) {
+        return find(version).isPresent();
+    }
+
+    private Optional<StoredVersion> find(SchemaVersion version) {
+        return index.get(version.subject(), version.version())
+                .filter(stored -> stored.version().equals(version));
     }
 
     /** Returns the contract of the latest version, which a new one inherits. */
@@ -128,21 +135,71 @@ public final class RegistryState {
                 : stored(versions.get(versions.size() - 1)).contract();
     }
 
-    /** Returns the versions that have a GUID, or else those whose schema alone has it. */
-    public List<SchemaVersion> withGuid(String guid) {
-        List<SchemaVersion> found = all(true)
-                .filter(version -> stored(version).guid().toString().equals(guid))
-                .toList();
-        return found.isEmpty()
-                ? all(true)
-                        .filter(version -> version.guid().toString().equals(guid))
-                        .toList()
-                : found;
+    /** Returns the first version that has a GUID, or else the first whose schema alone has it. */
+    public SchemaVersion withGuid(String guid) {
+        return first("GUID [" + guid + "]", index.with(termOf(guid)));
+    }
+
+    private Term termOf(String guid) {
+        Term own = Term.of(Field.GUID, guid);
+        return index.with(own).findAny().isPresent() ? own : Term.of(Field.SCHEMA_GUID, guid);
+    }
+
+    /** @param text the id as the client has written it */
+    public SchemaVersion withGlobalId(int id, String text) {
+        return first("global id " + text, index.with(Term.of(Field.GLOBAL_ID, id)));
+    }
+
+    /** Returns the version that a record means by an id or a global id. */
+    public Optional<SchemaVersion> ofRecord(int id, String usualSubject) {
+        return likeliest(usualSubject, Term.of(Field.ID, id), Term.of(Field.GLOBAL_ID, id));
+    }
+
+    /** Returns the version that a record means by a GUID. */
+    public Optional<SchemaVersion> ofRecord(UUID guid, String usualSubject) {
+        return likeliest(usualSubject, termOf(guid.toString()));
+    }
+
+    /** Prefers the usual subject of a topic, and then the first context, because several contexts may have an id. */
+    private Optional<SchemaVersion> likeliest(String usualSubject, Term... terms) {
+        return firstOfContexts(
+                        terms, (term, context) -> index.with(term, new SubjectName(context, usualSubject).toString()))
+                .or(() -> firstOfContexts(
+                        terms, (term, context) -> index.with(term).filter(new SubjectName(context, "")::isInContext)));
+    }
+
+    private Optional<SchemaVersion> firstOfContexts(
+            Term[] terms, BiFunction<Term, String, Stream<SchemaVersion>> search) {
+        for (String context : contexts()) {
+            Optional<SchemaVersion> found = Stream.of(terms)
+                    .map(term -> search.apply(term, context).findFirst())
+                    .flatMap(Optional::stream)
+                    .min(Comparator.comparing(SchemaVersion::subject).thenComparingInt(SchemaVersion::version));
+            if (found.isPresent()) {
+                return found;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the versions that have a schema, also deleted ones. */
+    Stream<SchemaVersion> withSchema(SchemaSource schema) {
+        return index.with(Term.of(Field.SCHEMA_GUID, new SchemaVersion("", 0, 0, 0, schema, false).guid()))
+                .filter(version -> version.schema().equals(schema));
     }
 
     /** Returns the versions of all subjects, ordered by subject and version. */
     public Stream<SchemaVersion> all(boolean withDeleted) {
-        return subjects.keySet().stream().flatMap(subject -> versions(subject, withDeleted).stream());
+        return visible(index.with(Term.ANY), withDeleted);
+    }
+
+    private static Stream<SchemaVersion> visible(Stream<SchemaVersion> versions, boolean withDeleted) {
+        return versions.filter(version -> withDeleted || !version.isDeleted());
+    }
+
+    /** Returns true if a subject has a version that is not deleted. */
+    public boolean hasSubject(String subject) {
+        return visible(index.with(Term.ANY, subject), false).findAny().isPresent();
     }
 
     public List<String> subjects(boolean withDeleted) {
@@ -150,14 +207,12 @@ public final class RegistryState {
     }
 
     public List<String> contexts() {
-        return List.copyOf(lastIdByContext.keySet());
+        return lastIdByContext.from("").map(Map.Entry::getKey).toList();
     }
 
     /** Returns the versions of a subject, the oldest first; none if it does not exist. */
     public List<SchemaVersion> versions(String subject, boolean withDeleted) {
-        return subjects.getOrDefault(subject, Collections.emptySortedMap()).values().stream()
-                .filter(version -> withDeleted || !version.isDeleted())
-                .toList();
+        return visible(index.with(Term.ANY, subject), withDeleted).toList();
     }
 
     public List<SchemaVersion> existingVersions(String subject, boolean withDeleted) {
@@ -184,52 +239,60 @@ public final class RegistryState {
      * Returns the versions with an id in the context of a subject, also deleted ones. If the default context does not
      * have the id, subjects with the same name in other contexts are searched.
      */
-    public List<SchemaVersion> withId(int id, SubjectName subject) {
-        List<SchemaVersion> found = all(true)
-                .filter(version -> version.id() == id && subject.isInContext(version))
-                .toList();
-        return found.isEmpty()
-                ? List.of(first(
-                        "id [" + id + "]",
-                        version -> version.id() == id
-                                && SubjectName.of(version.subject()).name().equals(subject.toString())))
-                : found;
+    public Stream<SchemaVersion> usesOfId(int id, SubjectName subject) {
+        return hasId(id, subject) ? inContext(id, subject) : Stream.of(withId(id, subject));
     }
 
-    /** @param wanted describes the condition for the message of the error */
-    public SchemaVersion first(String wanted, Predicate<SchemaVersion> condition) {
-        return all(true)
-                .filter(condition)
+    /** Returns the first of {@link #usesOfId}. */
+    public SchemaVersion withId(int id, SubjectName subject) {
+        return inContext(id, subject)
                 .findFirst()
+                .orElseGet(() -> first(
+                        "id [" + id + "]",
+                        index.with(Term.of(Field.ID, id))
+                                .filter(version ->
+                                        SubjectName.of(version.subject()).name().equals(subject.toString()))));
+    }
+
+    /** Returns true if the context of a subject has a version with the id. */
+    boolean hasId(int id, SubjectName subject) {
+        return inContext(id, subject).findAny().isPresent();
+    }
+
+    private Stream<SchemaVersion> inContext(int id, SubjectName subject) {
+        return index.with(Term.of(Field.ID, id)).filter(subject::isInContext);
+    }
+
+    /** @param wanted describes the versions for the message of the error */
+    private static SchemaVersion first(String wanted, Stream<SchemaVersion> versions) {
+        return versions.findFirst()
                 .orElseThrow(() -> RegistryError.SCHEMA_NOT_FOUND.exception("No schema has the " + wanted));
     }
 
     public List<SchemaVersion> referencing(SchemaVersion target, boolean withDeleted) {
-        return all(withDeleted)
-                .filter(version -> version.schema().references().stream()
-                        .anyMatch(reference -> reference.version() == target.version()
-                                && SubjectName.of(version.subject())
-                                        .resolve(reference)
-                                        .equals(target.subject())))
+        return visible(index.with(Term.referenceTo(target.subject(), target.version())), withDeleted)
                 .toList();
     }
 
     public boolean hasOwnLevel(String subject) {
-        return levels.containsKey(subject);
+        return levels.get(subject).isPresent();
     }
 
     public Compatibility level(String subject) {
-        return levels.getOrDefault(
-                subject, levels.getOrDefault(SubjectName.of(subject).parent(), defaultLevel));
+        return levels.get(subject)
+                .or(() -> levels.get(SubjectName.of(subject).parent()))
+                .orElse(defaultLevel);
     }
 
     public boolean hasOwnMode(String subject) {
-        return modes.containsKey(subject);
+        return modes.get(subject).isPresent();
     }
 
     public Mode mode(String subject) {
-        Mode ofContext = modes.getOrDefault(SubjectName.of(subject).parent(), Mode.READWRITE);
-        return ofContext == Mode.READONLY_OVERRIDE ? ofContext : modes.getOrDefault(subject, ofContext);
+        Mode ofContext = modes.get(SubjectName.of(subject).parent()).orElse(Mode.READWRITE);
+        return ofContext == Mode.READONLY_OVERRIDE
+                ? ofContext
+                : modes.get(subject).orElse(ofContext);
     }
 
     void requireWritable(String subject) {
@@ -241,7 +304,7 @@ public final class RegistryState {
     }
 
     int nextId(SubjectName subject) {
-        return Math.incrementExact(lastIdByContext.getOrDefault(subject.context(), 0));
+        return Math.incrementExact(lastIdByContext.get(subject.context()).orElse(0));
     }
 
     int nextGlobalId() {

@@ -60,10 +60,10 @@ public final class SchemaStore {
         Candidate candidate =
                 normalize ? schemas.rewritten(seen, sent, sent.parsed().canonicalForNormalizing()) : sent;
         for (Contract wanted : List.of(contract, contract.inheriting(seen.latestContract(subject)))) {
-            List<SchemaVersion> possible = versions.stream()
-                    .filter(version -> wanted.finds(seen.stored(version).contract()))
-                    .toList();
-            Optional<SchemaVersion> found = candidate.findIn(possible, normalize);
+            Optional<SchemaVersion> found = candidate.findIn(
+                    versions,
+                    normalize,
+                    version -> wanted.finds(seen.stored(version).contract()));
             if (found.isPresent()) {
                 return seen.stored(found.get());
             }
@@ -93,7 +93,13 @@ public final class SchemaStore {
     public StoredVersion register(String subject, SchemaSource schema, Registration registration) {
         RegistryState seen = state;
         StoredVersion stored = decide(seen, subject, schema, registration);
-        return seen.versions(subject, false).contains(stored.version()) ? stored : add(subject, schema, registration);
+        if (seen.has(stored.version())) {
+            return stored;
+        }
+        synchronized (this) {
+            catchUp();
+            return add(state == seen ? stored : decide(state, subject, schema, registration));
+        }
     }
 
     private StoredVersion decide(RegistryState seen, String subject, SchemaSource schema, Registration registration) {
@@ -103,11 +109,9 @@ public final class SchemaStore {
                 checksDefaults || registration.normalize());
     }
 
-    private synchronized StoredVersion add(String subject, SchemaSource schema, Registration registration) {
-        catchUp();
-        StoredVersion added = decide(state, subject, schema, registration);
-        List<SchemaVersion> before = state.versions(subject, true);
-        if (!before.contains(added.version())) {
+    private StoredVersion add(StoredVersion added) {
+        List<SchemaVersion> before = state.versions(added.version().subject(), true);
+        if (!state.has(added.version())) {
             write(StoreRecord.schema(added, false));
             before.stream()
                     .filter(old -> old.isDeleted()
@@ -159,7 +163,7 @@ public final class SchemaStore {
         }
         versions.forEach(version ->
                 write(isPermanent ? StoreRecord.tombstone(version) : StoreRecord.schema(state.stored(version), true)));
-        if (!isPermanent && state.versions(subject, false).isEmpty()) {
+        if (!isPermanent && !state.hasSubject(subject)) {
             write(StoreRecord.level(subject, null));
             write(StoreRecord.mode(subject, null));
         }
@@ -176,14 +180,18 @@ public final class SchemaStore {
     /** @param mode null to inherit it */
     public synchronized void setMode(String subject, @Nullable Mode mode, boolean isForced) {
         catchUp();
-        boolean hasSchemas = state.subjects(false).stream()
-                .anyMatch(other ->
-                        other.equals(subject) || SubjectName.of(other).parent().equals(subject));
-        if (mode == Mode.IMPORT && state.mode(subject) != Mode.IMPORT && hasSchemas && !isForced) {
+        if (mode == Mode.IMPORT && state.mode(subject) != Mode.IMPORT && !isForced && hasSchemas(subject)) {
             throw RegistryError.NOT_PERMITTED.exception(
                     "Cannot set mode IMPORT where schemas exist: delete them, or add force=true");
         }
         write(StoreRecord.mode(subject, mode));
+    }
+
+    private boolean hasSchemas(String subjectOrContext) {
+        return state.all(false)
+                .map(SchemaVersion::subject)
+                .anyMatch(other -> other.equals(subjectOrContext)
+                        || SubjectName.of(other).parent().equals(subjectOrContext));
     }
 
     private void write(StoreRecord record) {

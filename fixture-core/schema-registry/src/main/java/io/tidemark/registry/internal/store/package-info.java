@@ -6,7 +6,8 @@
  * <h2>The parts of the registry</h2>
  *
  * <p>The registry is a state machine on the topic {@code _schemas}: {@code SchemaStore} decides on a change, appends
- * it, and replays it. Readers use an immutable {@code RegistryState}, so they work while the brokers are down. After a
+ * it, and replays it. Readers use an immutable {@code RegistryState}, so they work while the brokers are down. Its
+ * {@code VersionIndex} finds versions by id, GUID and reference, and shares most of its nodes with the previous state. After a
  * write without an answer, the store reads the topic again before it gives out another id. It writes through a node's
  * request router, and so needs no kafka-clients and no login.
  *
