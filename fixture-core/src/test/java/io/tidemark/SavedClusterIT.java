@@ -35,6 +35,35 @@ class SavedClusterIT {
     private Path temp;
 
     @Test
+    void theFolderTakesTheSpaceOfTheRecordsThatExist() throws Exception {
+        Path saved = temp.resolve("saved");
+        try (Cluster cluster = Cluster.builder()
+                .topic("orders", topic -> topic.config("preallocate", "true").config("segment.bytes", "8388608"))
+                .topic("gone")
+                .start()) {
+            var producer = cluster.clients().producer(String.class, String.class);
+            producer.send(new ProducerRecord<>("gone", "x".repeat(500_000))).get();
+            for (int i = 0; i < 3; i++) {
+                producer.send(new ProducerRecord<>("orders", "x".repeat(5_000))).get();
+            }
+            cluster.clients().admin().deleteTopics(List.of("gone")).all().get();
+            cluster.awaitMetadata(Duration.ofSeconds(30));
+
+            cluster.saveTo(saved);
+        }
+
+        try (var files = Files.walk(saved)) {
+            assertThat(files.filter(Files::isRegularFile)
+                            .mapToLong(file -> file.toFile().length())
+                            .sum())
+                    .isBetween(15_000L, 300_000L);
+        }
+        try (Cluster another = Cluster.builder().from(saved).start()) {
+            assertThat(another.topic("orders")).hasRecords(3);
+        }
+    }
+
+    @Test
     void aRunningClusterIsSavedAndGoesOn() throws Exception {
         Path saved = temp.resolve("saved");
         try (Cluster cluster = Cluster.builder().brokers(3).topic("orders").start()) {

@@ -1,6 +1,7 @@
 package io.tidemark.internal.content.files;
 
 import io.tidemark.broker.config.TieringConfigs;
+import io.tidemark.broker.log.directory.PartitionFolder;
 import io.tidemark.broker.types.ReplicaSnapshot;
 import io.tidemark.errors.ClusterException;
 import java.io.IOException;
@@ -158,6 +159,9 @@ public record ClusterFolder(Path root) {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
                     throws IOException {
+                if (PartitionFolder.isMarkedForDeletion(directory)) {
+                    return FileVisitResult.SKIP_SUBTREE;
+                }
                 Files.createDirectories(to.resolve(from.relativize(directory).toString()));
                 return FileVisitResult.CONTINUE;
             }
@@ -168,7 +172,7 @@ public record ClusterFolder(Path root) {
                     return FileVisitResult.CONTINUE;
                 }
                 try {
-                    Files.copy(file, to.resolve(from.relativize(file).toString()));
+                    UsedBytes.copy(file, to.resolve(from.relativize(file).toString()));
                 } catch (NoSuchFileException e) {
                     // The node has just deleted the file.
                 }
