@@ -438,6 +438,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     public void reset() {
         TestMistakes.of(this).beforeReset();
         services().inTurn(() -> services().resetWithNodes(clients));
+        clients.awaitEnding();
     }
 
     /**
@@ -486,6 +487,17 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     }
 
     /**
+     * Takes the thread of a closed client that a fault keeps from ending.
+     *
+     * @hidden
+     */
+    @Override
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a method can be hidden.
+    public void joinAtClose(Thread thread) {
+        clients.addEnding(thread);
+    }
+
+    /**
      * Copies the data of all nodes into an empty folder, from which {@link Builder#from(Path)} can start other
      * clusters. The running nodes are paused during the copy, so clients have to wait. The copy equals the files after
      * a crash of all nodes, and contains every committed record.
@@ -514,7 +526,11 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
         closing.run(TestObservers.of(this)::drainAll);
         closing.run(TestMistakes.of(this)::beforeClose);
         RunningTests.beforeClose(this);
-        services().closeWithNodes(clients);
+        try {
+            services().closeWithNodes(clients);
+        } finally {
+            clients.awaitEnding();
+        }
         closing.rethrow("check the test of " + this);
     }
 

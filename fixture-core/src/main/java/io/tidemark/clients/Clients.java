@@ -121,12 +121,12 @@ public final class Clients implements AutoCloseable {
             all.put("acks", "all");
             all.put("enable.idempotence", "true");
         }
-        Producer<K, V> producer = new WatchedProducer<>(all, key, value, local);
+        WatchedProducer<K, V> producer = new WatchedProducer<>(all, key, value, local);
         ProducerBuffer buffer = new ProducerBuffer(producer);
         local.addProducer(buffer);
         return closedLater(producer, () -> {
             local.removeProducer(buffer);
-            producer.close(CLOSE_TIMEOUT);
+            producer.closeWithin(CLOSE_TIMEOUT, cluster::joinAtClose);
         });
     }
 
@@ -198,11 +198,19 @@ public final class Clients implements AutoCloseable {
     public Admin admin(Map<String, ?> settings) {
         check("Admin", settings, AdminClientConfig.configNames());
         Admin admin = Admin.create(common("admin", settings));
-        return closedLater(admin, () -> admin.close(CLOSE_TIMEOUT));
+        return closedLater(admin, () -> {
+            admin.close(CLOSE_TIMEOUT);
+            // The first call returns at the moment at which the thread gives up its open calls. This one waits for its
+            // end.
+            admin.close(CLOSE_TIMEOUT);
+        });
     }
 
     /**
-     * Closes all clients, the newest first, and waits at most half a second for each. Calling it again has no effect.
+     * Closes all clients, the newest first, and gives each half a second to finish its requests. Calling it again has no effect.
+     *
+     * <p>The thread of a producer that is still connecting to a silent broker ends only with that fault, or with the cluster. This
+     * method waits for that thread only if the callback of a send is still to be called. The producer sends no more records.
      */
     @Override
     public void close() {

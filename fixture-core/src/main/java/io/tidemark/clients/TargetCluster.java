@@ -39,4 +39,12 @@ public interface TargetCluster {
      * @param subject what it concerns, for example a client
      */
     void warn(String subject, String text);
+
+    /**
+     * Takes the thread of a closed client that a fault keeps from ending. The cluster waits for it after a reset, and when it is closed.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a method can be hidden.
+    default void joinAtClose(Thread thread) {}
 }
