@@ -3,10 +3,21 @@ package io.tidemark;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.lifecycle.LeaderElection;
+import io.tidemark.internal.lifecycle.LeaderElection.NewLeader;
+import io.tidemark.internal.nodes.backends.BackendNode;
+import io.tidemark.internal.nodes.node.ClusterView;
+import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.state.PartitionState;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Changes the leaders of partitions. The controller elects them, as for an operator's tools. On return the new leader
@@ -38,22 +49,45 @@ public final class ClusterLeadership {
      * @throws ClusterException if the broker is not elected in time
      */
     public void elect(String topic, int partition, int brokerId) {
-        PartitionState state = cluster.view().partition(topic, partition);
-        if (state.leader().isPresent() && state.leader().getAsInt() == brokerId) {
+        NewLeader wanted = new NewLeader(cluster.view().partition(topic, partition), brokerId);
+        elect(List.of(wanted));
+        record(wanted);
+    }
+
+    private void elect(List<NewLeader> wanted) {
+        List<NewLeader> changes =
+                wanted.stream().filter(ClusterLeadership::isChange).toList();
+        if (changes.isEmpty()) {
             return;
         }
-        if (!state.isr().contains(brokerId)) {
-            throw new IllegalStateException("Broker [" + brokerId + "] cannot be elected to lead " + topic + "-"
-                    + partition + ": it is not in the ISR " + state.isr()
-                    + "; wait for it, or electUnclean where there is no leader.\n" + state);
+        for (NewLeader change : changes) {
+            PartitionState state = change.state();
+            if (!state.isr().contains(change.brokerId())) {
+                throw new IllegalStateException("Broker [" + change.brokerId() + "] cannot be elected to lead "
+                        + state.name() + ": it is not in the ISR " + state.isr()
+                        + "; wait for it, or electUnclean where there is no leader.\n" + state);
+            }
         }
-        election.elect(state, brokerId);
-        cluster.running().failover().afterElection(cluster.view().partition(topic, partition));
-        cluster.faultLog()
-                .add(
-                        topic + "-" + partition,
-                        "broker " + brokerId + " elected on purpose",
-                        "Broker " + brokerId + " was made the leader of " + topic + "-" + partition + ".");
+        election.elect(changes);
+        ClusterView after = cluster.view();
+        cluster.running()
+                .failover()
+                .afterElections(changes.stream().map(change -> change.in(after)).toList());
+    }
+
+    private static boolean isChange(NewLeader wanted) {
+        return !wanted.state().leader().equals(OptionalInt.of(wanted.brokerId()));
+    }
+
+    private void record(NewLeader elected) {
+        if (isChange(elected)) {
+            String name = elected.state().name();
+            cluster.faultLog()
+                    .add(
+                            name,
+                            "broker " + elected.brokerId() + " elected on purpose",
+                            "Broker " + elected.brokerId() + " was made the leader of " + name + ".");
+        }
     }
 
     /**
@@ -65,7 +99,7 @@ public final class ClusterLeadership {
      */
     public int electUnclean(String topic, int partition) {
         int leader = election.electUnclean(topic, partition);
-        cluster.running().failover().afterElection(cluster.view().partition(topic, partition));
+        cluster.running().failover().afterElections(List.of(cluster.view().partition(topic, partition)));
         cluster.faultLog()
                 .add(
                         topic + "-" + partition,
@@ -80,13 +114,17 @@ public final class ClusterLeadership {
      * in the ISR.
      */
     public void electPreferred() {
+        List<Integer> reachable = cluster.members().brokerIds().stream()
+                .filter(id -> !cluster.members().connectivity().isCutOff(id))
+                .toList();
+        List<Ballot> ballots = new ArrayList<>();
         for (PartitionState state : cluster.view().partitions()) {
             int preferred = state.replicas().get(0).brokerId();
-            if (state.isr().contains(preferred)
-                    && !cluster.members().connectivity().isCutOff(preferred)) {
-                electAny(state, List.of(preferred), 0);
+            if (state.isr().contains(preferred) && reachable.contains(preferred)) {
+                ballots.add(new Ballot(state, List.of(preferred), 0));
             }
         }
+        electAny(ballots);
     }
 
     /**
@@ -98,15 +136,14 @@ public final class ClusterLeadership {
      */
     public int shuffle(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        int moved = 0;
+        List<Ballot> ballots = new ArrayList<>();
         for (PartitionState state : cluster.view().partitions()) {
             List<Integer> others = othersInSync(state);
-            if (!others.isEmpty()
-                    && electAny(state, others, random.nextInt(others.size())).isPresent()) {
-                moved++;
+            if (!others.isEmpty()) {
+                ballots.add(new Ballot(state, others, random.nextInt(others.size())));
             }
         }
-        return moved;
+        return electAny(ballots).size();
     }
 
     /**
@@ -135,26 +172,60 @@ public final class ClusterLeadership {
                 .findFirst()
                 .map(others::indexOf)
                 .orElse(0);
-        return electAny(state, others, next)
+        return electAny(List.of(new Ballot(state, others, next))).stream()
+                .map(NewLeader::brokerId)
+                .findFirst()
                 .orElseThrow(() -> new IllegalStateException("No other broker can lead " + topic + "-" + partition
                         + ": the ISR has no other one.\n" + state));
     }
 
-    /** Elects the candidate at an index, or the next one if a fault ends it first. Returns the one that was elected. */
-    private Optional<Integer> electAny(PartitionState state, List<Integer> candidates, int first) {
-        for (int i = 0; i < candidates.size(); i++) {
-            int id = candidates.get((first + i) % candidates.size());
-            Optional<Integer> elected = !cluster.members().has(id)
-                    ? Optional.empty()
-                    : cluster.members().broker(id).unlessEnded(() -> {
-                        elect(state.topic(), state.partition(), id);
-                        return id;
-                    });
-            if (elected.isPresent()) {
-                return elected;
+    /** @param first the index of the candidate that is tried first */
+    private record Ballot(PartitionState state, List<Integer> candidates, int first) {
+        Optional<NewLeader> choose(Set<Integer> available) {
+            return IntStream.range(0, candidates.size())
+                    .mapToObj(i -> candidates.get((first + i) % candidates.size()))
+                    .filter(available::contains)
+                    .findFirst()
+                    .map(id -> new NewLeader(state, id));
+        }
+    }
+
+    /** Elects the first candidate of each ballot, or the next one if a fault ends it first. Returns those that were elected. */
+    private List<NewLeader> electAny(List<Ballot> ballots) {
+        Map<Node, BackendNode> runs = new HashMap<>();
+        cluster.members().brokers().forEach(broker -> runs.put(broker, broker.current()));
+        for (boolean isRepeated = false; ; isRepeated = true) {
+            runs.entrySet().removeIf(run -> run.getKey().hasEnded(run.getValue()));
+            Set<Integer> available = runs.keySet().stream().map(Node::id).collect(Collectors.toSet());
+            List<NewLeader> chosen = ballots.stream()
+                    .flatMap(ballot -> ballot.choose(available).stream())
+                    .toList();
+            try {
+                elect(isRepeated ? withCurrentStates(chosen) : chosen);
+                chosen.forEach(this::record);
+                return chosen;
+            } catch (ClusterException | IllegalStateException e) {
+                List<Node> ended = runs.entrySet().stream()
+                        .filter(run -> run.getKey().hasEnded(run.getValue()))
+                        .map(Map.Entry::getKey)
+                        .filter(broker -> chosen.stream().anyMatch(leader -> leader.brokerId() == broker.id()))
+                        .toList();
+                if (ended.isEmpty() || Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+                ended.forEach(Node::requireNoHalt);
             }
         }
-        return Optional.empty();
+    }
+
+    private List<NewLeader> withCurrentStates(List<NewLeader> leaders) {
+        if (leaders.isEmpty()) {
+            return leaders;
+        }
+        ClusterView view = cluster.view();
+        return leaders.stream()
+                .map(leader -> new NewLeader(leader.in(view), leader.brokerId()))
+                .toList();
     }
 
     private static List<Integer> othersInSync(PartitionState state) {

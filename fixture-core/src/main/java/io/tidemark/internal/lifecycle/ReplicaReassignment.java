@@ -1,10 +1,12 @@
 package io.tidemark.internal.lifecycle;
 
+import io.tidemark.internal.lifecycle.LeaderElection.Assignment;
 import io.tidemark.internal.nodes.node.ClusterNodes;
+import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Readiness;
 import io.tidemark.state.PartitionState;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,36 +36,41 @@ final class ReplicaReassignment {
 
     /** Moves all replicas. On return the broker holds none, and every moved replica is in sync. */
     void run() {
-        List<PartitionState> moving = held();
-        Map<PartitionState, List<Integer>> plan = plan(moving);
-        LeaderElection election = new LeaderElection(nodes);
-        plan.forEach((state, replicas) -> election.assign(state.topic(), state.partition(), replicas));
+        List<Assignment> plan = plan(held());
+        new LeaderElection(nodes).assign(plan);
         Readiness.awaitNothing(
-                nodes,
-                () -> plan.entrySet().stream()
-                        .map(move -> unfinished(move.getKey(), move.getValue()))
-                        .filter(text -> !text.isEmpty())
-                        .toList(),
-                "Broker " + brokerId + " still holds replicas",
-                nodes.timeoutMs());
+                nodes, () -> unfinished(plan), "Broker " + brokerId + " still holds replicas", nodes.timeoutMs());
     }
 
-    private String unfinished(PartitionState before, List<Integer> replicas) {
-        PartitionState now = nodes.view().partitionOrNull(before.topic(), before.partition());
-        return now == null
-                        || (now.replicaIds().equals(replicas)
-                                && now.isr().containsAll(nodes.connectivity().remainingOf(replicas)))
-                ? ""
-                : "of " + replicas + " for " + now;
+    private List<Unfinished> unfinished(List<Assignment> plan) {
+        ClusterView view = nodes.view();
+        Map<List<Integer>, List<Integer>> remaining = new HashMap<>();
+        List<Unfinished> unfinished = new ArrayList<>();
+        for (Assignment move : plan) {
+            List<Integer> replicas = move.replicas();
+            PartitionState now =
+                    view.partitionOrNull(move.state().topic(), move.state().partition());
+            List<Integer> awaited = remaining.computeIfAbsent(replicas, nodes.connectivity()::remainingOf);
+            if (now != null && !(now.replicaIds().equals(replicas) && now.isr().containsAll(awaited))) {
+                unfinished.add(new Unfinished(replicas, now));
+            }
+        }
+        return unfinished;
     }
 
-    private Map<PartitionState, List<Integer>> plan(List<PartitionState> moving) {
+    private record Unfinished(List<Integer> replicas, PartitionState now) {
+        @Override
+        public String toString() {
+            return "of " + replicas + " for " + now;
+        }
+    }
+
+    private List<Assignment> plan(List<PartitionState> moving) {
         Map<Integer, Integer> loads = new TreeMap<>();
         nodes.runningBrokerIds().stream().filter(id -> id != brokerId).forEach(id -> loads.put(id, 0));
         nodes.view().partitions().forEach(state -> state.replicaIds()
                 .forEach(id -> loads.computeIfPresent(id, (key, count) -> count + 1)));
-        Map<PartitionState, List<Integer>> plan =
-                new TreeMap<>(Comparator.comparing(PartitionState::topic).thenComparing(PartitionState::partition));
+        List<Assignment> plan = new ArrayList<>();
         for (PartitionState state : moving) {
             List<Integer> replicas = new ArrayList<>(state.replicaIds());
             int target = loads.entrySet().stream()
@@ -75,7 +82,7 @@ final class ReplicaReassignment {
                     .getKey();
             loads.merge(target, 1, Integer::sum);
             replicas.set(replicas.indexOf(brokerId), target);
-            plan.put(state, replicas);
+            plan.add(new Assignment(state, replicas));
         }
         return plan;
     }

@@ -57,9 +57,10 @@ public final class Failover {
         awaitReplaced(stopped, false);
     }
 
-    /** Waits until the nodes have the leader epoch of this state, so that the former leader accepts no more records. */
-    public void afterElection(PartitionState elected) {
-        await(elected.name(), view -> isKnown(elected, view));
+    /** Waits until the nodes have the leader epochs of these states, so that the former leaders accept no more records. */
+    public void afterElections(List<PartitionState> elected) {
+        await(elected.size() == 1 ? elected.get(0).name() : "cluster", view -> elected.stream()
+                .allMatch(state -> isKnown(state, view)));
     }
 
     /**
