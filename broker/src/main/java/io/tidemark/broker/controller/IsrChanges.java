@@ -2,7 +2,6 @@ package io.tidemark.broker.controller;
 
 import io.tidemark.broker.coordinator.CommandResult;
 import io.tidemark.broker.metadata.BrokerRegistration;
-import io.tidemark.broker.metadata.MetadataDelta;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.PartitionRegistration;
 import io.tidemark.broker.metadata.TopicImage;
@@ -80,7 +79,7 @@ final class IsrChanges {
         PartitionRegistration after = partition;
         if (record != null) {
             records.add(record);
-            after = afterwards(image, topic, asked.partitionIndex(), record);
+            after = partition.merge(record);
             if (after.leader() != leaderId) {
                 throw new Rejection(ErrorCode.NEW_LEADER_ELECTED, "another leader was elected");
             }
@@ -155,16 +154,5 @@ final class IsrChanges {
         List<Integer> isr = new ArrayList<>();
         asked.newIsrWithEpochs().forEach(member -> isr.add(member.brokerId()));
         return isr;
-    }
-
-    private static PartitionRegistration afterwards(
-            MetadataImage image, TopicImage topic, int partition, PartitionChangeRecord record) {
-        MetadataDelta delta = new MetadataDelta(image);
-        delta.replay(image.lastOffset(), image.lastLeaderEpoch(), record);
-        PartitionRegistration after = delta.apply().topics().partition(topic.id(), partition);
-        if (after == null) {
-            throw new IllegalStateException("Partition " + partition + " of " + topic.name() + " has disappeared");
-        }
-        return after;
     }
 }

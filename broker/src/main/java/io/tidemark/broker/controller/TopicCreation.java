@@ -55,7 +55,8 @@ final class TopicCreation {
                 .filter(topic -> occurrences.getOrDefault(topic.name(), 0) == 1)
                 .mapToLong(topic -> Math.max(0, partitionsOf(topic)))
                 .sum();
-        List<String> accepted = new ArrayList<>();
+        // By their names in metrics, which have underscores in place of dots.
+        Map<String, String> accepted = new LinkedHashMap<>();
         for (CreatableTopic topic : request.topics()) {
             if (occurrences.getOrDefault(topic.name(), 0) == 0) {
                 continue;
@@ -67,10 +68,10 @@ final class TopicCreation {
                 }
                 requireWithinLimit(partitions);
                 requireDistinctFrom(accepted, topic.name());
-                requireFolderFor(topic.name(), accepted);
+                requireFolderFor(topic.name(), accepted.values());
                 Creation creation = decide(topic, image);
                 Rejection.requireQuota(quota, creation.partitions());
-                accepted.add(topic.name());
+                accepted.put(topic.name().replace('.', '_'), topic.name());
                 response.topics().add(creation.result());
                 if (!request.validateOnly()) {
                     records.addAll(creation.records());
@@ -107,15 +108,13 @@ final class TopicCreation {
         return topic.numPartitions() == UNSET ? settings.defaultPartitions() : topic.numPartitions();
     }
 
-    private static void requireDistinctFrom(List<String> accepted, String name) {
-        String metricName = name.replace('.', '_');
-        for (String other : accepted) {
-            if (other.replace('.', '_').equals(metricName)) {
-                throw new Rejection(
-                        ErrorCode.INVALID_TOPIC_EXCEPTION,
-                        "Topic name [" + name + "] collides with topic [" + other
-                                + "] of the same request: names must differ in more than dots and underscores");
-            }
+    private static void requireDistinctFrom(Map<String, String> accepted, String name) {
+        String other = accepted.get(name.replace('.', '_'));
+        if (other != null) {
+            throw new Rejection(
+                    ErrorCode.INVALID_TOPIC_EXCEPTION,
+                    "Topic name [" + name + "] collides with topic [" + other
+                            + "] of the same request: names must differ in more than dots and underscores");
         }
     }
 

@@ -63,7 +63,7 @@ public record PartitionRegistration(
     }
 
     /** Applies a change. If it names a leader, even the same one, the leader epoch increases. */
-    PartitionRegistration merge(PartitionChangeRecord change) {
+    public PartitionRegistration merge(PartitionChangeRecord change) {
         boolean leaderNamed = change.leader() != NO_LEADER_CHANGE;
         List<Integer> newReplicas = or(change.replicas(), replicas);
         return new PartitionRegistration(

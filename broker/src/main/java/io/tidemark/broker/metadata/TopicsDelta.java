@@ -88,7 +88,9 @@ final class TopicsDelta {
         if (before != null) {
             deleted.put(topicId, before);
         }
-        changedPartitions.keySet().removeIf(partition -> partition.topicId().equals(topicId));
+        for (int partition : topic.partitions().keySet()) {
+            changedPartitions.remove(new TopicIdPartition(topicId, new TopicPartition(topic.name(), partition)));
+        }
         return topic.name();
     }
 

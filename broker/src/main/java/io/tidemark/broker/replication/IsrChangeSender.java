@@ -10,14 +10,15 @@ import io.tidemark.broker.protocol.message.AlterPartitionResponse;
 import io.tidemark.broker.time.Loop;
 import io.tidemark.broker.transport.Peer;
 import io.tidemark.broker.types.TopicIdPartition;
+import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends proposed ISR changes to the controller (AlterPartition, KIP-497). It sends one request at a time, with all
@@ -117,10 +118,14 @@ final class IsrChangeSender {
             return;
         }
         Map<TopicIdPartition, Change> unanswered = new LinkedHashMap<>(sent);
+        Map<Uuid, String> topicNames = new HashMap<>();
+        sent.keySet().forEach(id -> topicNames.put(id.topicId(), id.topic()));
         boolean isRetryNeeded = false;
         for (AlterPartitionResponse.TopicData topic : response.topics()) {
+            String name = topicNames.getOrDefault(topic.topicId(), "");
             for (AlterPartitionResponse.PartitionData answer : topic.partitions()) {
-                Change change = take(unanswered, topic.topicId(), answer.partitionIndex());
+                Change change = unanswered.remove(
+                        new TopicIdPartition(topic.topicId(), new TopicPartition(name, answer.partitionIndex())));
                 if (change != null && !isSettled(change, answer)) {
                     waiting.putIfAbsent(change.partition.id(), change);
                     isRetryNeeded = true;
@@ -134,15 +139,6 @@ final class IsrChangeSender {
             backoff.reset();
             send();
         }
-    }
-
-    private static @Nullable Change take(Map<TopicIdPartition, Change> from, Uuid topicId, int partition) {
-        for (TopicIdPartition id : from.keySet()) {
-            if (id.partition() == partition && id.topicId().equals(topicId)) {
-                return from.remove(id);
-            }
-        }
-        return null;
     }
 
     /** Handles the answer for one partition. Returns false if the same proposal has to be sent again. */
