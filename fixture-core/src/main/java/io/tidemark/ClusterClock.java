@@ -7,6 +7,7 @@ import io.tidemark.internal.nodes.control.ClusterTime;
 import io.tidemark.internal.nodes.faults.FaultSentences;
 import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.internal.observe.inspection.UnfinishedWork;
+import io.tidemark.internal.support.waiting.Deadline;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -27,6 +28,8 @@ import java.time.Instant;
 public final class ClusterClock {
     /** The first step of a longer push: transactions time out in it, so that their ids can expire in the rest. */
     private static final Duration FIRST_STEP = Duration.ofHours(1);
+    /** The end of the year 9999. Timestamps, timers and the files that store them all have room for it. */
+    private static final Instant LATEST = Instant.ofEpochSecond(253_402_300_799L);
 
     private final Cluster cluster;
     private final ClusterControl control;
@@ -82,7 +85,7 @@ public final class ClusterClock {
      * }</pre>
      *
      * @param by how far to advance the clock; zero or more, since the clock cannot go back
-     * @throws IllegalArgumentException if {@code by} is negative
+     * @throws IllegalArgumentException if {@code by} is negative, or if the clock would pass the year 9999
      * @throws UnsupportedOperationException if the backend cannot do that
      */
     public void advance(Duration by) {
@@ -90,6 +93,7 @@ public final class ClusterClock {
         if (by.isNegative()) {
             throw new IllegalArgumentException("The clock of " + cluster + " cannot go back by [" + by + "]");
         }
+        requireRoomFor(by, "advance");
         UnfinishedWork work = new UnfinishedWork(cluster.members(), control);
         work.awaitDone();
         if (movesClients) {
@@ -126,11 +130,14 @@ public final class ClusterClock {
      * the node is killed or restarted.
      *
      * @param by how far the node's clock is ahead; negative if it is behind, zero to correct it
-     * @throws IllegalArgumentException if there is no such node
+     * @throws IllegalArgumentException if there is no such node, or if the skew is more than the time until the year 9999 ends
      * @throws UnsupportedOperationException if the backend cannot do that
      */
     public void skew(int nodeId, Duration by) {
         Node node = cluster.members().node(nodeId);
+        if (!by.isZero()) {
+            requireRoomFor(by, "be skewed");
+        }
         control.skewClock(nodeId, by.toMillis());
         if (by.isZero()) {
             node.recordAction("its clock is right", "has the right time again");
@@ -139,6 +146,14 @@ public final class ClusterClock {
                     "its clock is off by " + by,
                     "now has a clock that is " + FaultSentences.of(by.abs())
                             + (by.isNegative() ? " behind" : " ahead"));
+        }
+    }
+
+    private void requireRoomFor(Duration by, String change) {
+        Duration room = Duration.ofMillis(LATEST.toEpochMilli() - control.wallTimeMs());
+        if (Deadline.capped(by).abs().compareTo(room) > 0) {
+            throw new IllegalArgumentException("The clock of " + cluster + " cannot " + change + " by [" + by
+                    + "]: it ends at " + LATEST + "; use at most " + room.toDays() + " days");
         }
     }
 

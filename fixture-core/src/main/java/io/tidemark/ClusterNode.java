@@ -10,6 +10,7 @@ import io.tidemark.internal.nodes.connection.ExactRequest;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.internal.nodes.node.Readiness;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.requests.KafkaRequests;
 import io.tidemark.requests.RequestAnswer;
 import io.tidemark.state.NodeState;
@@ -124,7 +125,7 @@ public final class ClusterNode {
                 nodes,
                 () -> Readiness.missingOf(nodes.view(), id(), isBroker()),
                 "The " + this + " is not ready",
-                timeout.toMillis());
+                Deadline.capped(timeout).toMillis());
     }
 
     /**
@@ -140,7 +141,7 @@ public final class ClusterNode {
                     return now.metadataOffset().orElse(-1) >= offset ? List.of() : List.of("it is " + now);
                 },
                 "The " + this + " does not have the metadata up to offset " + offset,
-                timeout.toMillis());
+                Deadline.capped(timeout).toMillis());
     }
 
     /**

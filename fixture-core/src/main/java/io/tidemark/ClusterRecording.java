@@ -13,6 +13,7 @@ import io.tidemark.internal.observe.recording.RecordedInstant;
 import io.tidemark.internal.observe.recording.RecordingFile;
 import io.tidemark.internal.observe.recording.RecordingFile.Header;
 import io.tidemark.internal.observe.recording.RecordingWriter;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.settings.ClusterSpec;
 import io.tidemark.settings.FixtureDefaults;
 import io.tidemark.state.TimelineEvent;
@@ -166,8 +167,8 @@ public final class ClusterRecording {
      */
     public Cluster open(Duration at, Function<Cluster.Builder, Cluster> start) {
         if (at.isNegative() || at.compareTo(length()) > 0) {
-            throw new IllegalArgumentException("The recording [" + file + "] has no instant at [" + at.toMillis()
-                    + " ms]; expected 0 to " + length().toMillis() + " ms");
+            throw new IllegalArgumentException("The recording [" + file + "] has no instant at ["
+                    + Deadline.capped(at).toMillis() + " ms]; expected 0 to " + length().toMillis() + " ms");
         }
         try (RecordingFile recording = new RecordingFile(file);
                 TemporaryFolder data = TemporaryFolder.create(Path.of(System.getProperty("java.io.tmpdir")))) {
@@ -205,8 +206,8 @@ public final class ClusterRecording {
 
     private RecordedInstant written(RecordingFile recording, Duration at, Path folder) throws IOException {
         try {
-            RecordedInstant instant =
-                    new RecordedInstant(recording, header.startMs() + at.toMillis(), new ClusterFolder(folder));
+            RecordedInstant instant = new RecordedInstant(
+                    recording, header.startMs() + Deadline.capped(at).toMillis(), new ClusterFolder(folder));
             instant.write(header.clusterId());
             return instant;
         } catch (RuntimeException e) {

@@ -3,6 +3,7 @@ package io.tidemark;
 import io.tidemark.broker.faults.disk.DiskFault;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.nodes.node.NodeDiskFaults;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
 
@@ -83,7 +84,9 @@ public final class NodeDisk {
 
     /** Delays every append to a partition, and every write and force in the background. The node does its other work meanwhile. */
     public NodeDisk slow(Duration by) {
-        faults.inject(new DiskFault.SlowWrites(by.toMillis()), "slower by " + by.toMillis() + " ms");
+        faults.inject(
+                new DiskFault.SlowWrites(Deadline.capped(by).toMillis()),
+                "slower by " + Deadline.capped(by).toMillis() + " ms");
         return this;
     }
 
@@ -94,7 +97,7 @@ public final class NodeDisk {
      * @throws IllegalArgumentException if the node has no such log directory
      */
     public NodeDisk slowLogDirectory(int position, Duration by) {
-        faults.slowLogDirectory(position, by.toMillis());
+        faults.slowLogDirectory(position, Deadline.capped(by).toMillis());
         return this;
     }
 
@@ -103,19 +106,25 @@ public final class NodeDisk {
      * than {@code replica.lag.time.max.ms}, a leader removes its healthy followers from the ISR (KIP-501).
      */
     public NodeDisk slowReads(Duration by) {
-        faults.inject(new DiskFault.SlowReads(by.toMillis()), "reads slower by " + by.toMillis() + " ms");
+        faults.inject(
+                new DiskFault.SlowReads(Deadline.capped(by).toMillis()),
+                "reads slower by " + Deadline.capped(by).toMillis() + " ms");
         return this;
     }
 
     /** Delays each part of its log that a new coordinator loads. It answers COORDINATOR_LOAD_IN_PROGRESS meanwhile. */
     public NodeDisk slowLoading(Duration by) {
-        faults.inject(new DiskFault.SlowLoading(by.toMillis()), "coordinators load slower by " + by.toMillis() + " ms");
+        faults.inject(
+                new DiskFault.SlowLoading(Deadline.capped(by).toMillis()),
+                "coordinators load slower by " + Deadline.capped(by).toMillis() + " ms");
         return this;
     }
 
     /** Delays a fetch for each partition of which it reads records that {@link ReplicaPageCache#drop} has made cold. */
     public NodeDisk slowColdReads(Duration by) {
-        faults.inject(new DiskFault.SlowColdReads(by.toMillis()), "cold reads slower by " + by.toMillis() + " ms");
+        faults.inject(
+                new DiskFault.SlowColdReads(Deadline.capped(by).toMillis()),
+                "cold reads slower by " + Deadline.capped(by).toMillis() + " ms");
         return this;
     }
 

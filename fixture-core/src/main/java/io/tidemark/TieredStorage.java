@@ -14,6 +14,7 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.control.RemoteFaultControl;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.Readiness;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.state.TierState;
 import java.time.Duration;
 import java.util.List;
@@ -143,11 +144,13 @@ public final class TieredStorage implements FaultyService<TieredStorage.Faults> 
          * @throws IllegalArgumentException if the delay is less than a millisecond
          */
         public ServiceFault slow(Duration delay) {
-            if (delay.toMillis() < 1) {
+            if (Deadline.capped(delay).toMillis() < 1) {
                 throw new IllegalArgumentException(
                         "The delay of remote storage is [" + delay + "]; expected at least 1 ms");
             }
-            return inject("is slow by " + delay.toMillis() + " ms", new RemoteFault.Slow(delay.toMillis()));
+            return inject(
+                    "is slow by " + Deadline.capped(delay).toMillis() + " ms",
+                    new RemoteFault.Slow(Deadline.capped(delay).toMillis()));
         }
 
         /**

@@ -3,6 +3,7 @@ package io.tidemark.chaos;
 import io.tidemark.Cluster;
 import io.tidemark.NodeDisk;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.support.waiting.Deadline;
 import java.time.Duration;
 
 /**
@@ -108,24 +109,26 @@ public final class ChaosDisk {
      * writes and all fetches of that partition wait on this broker.
      */
     public ChaosDisk slow(Duration by) {
-        return waiting("slow the disk by " + by.toMillis() + " ms", () -> disk.slow(by));
+        return waiting("slow the disk by " + Deadline.capped(by).toMillis() + " ms", () -> disk.slow(by));
     }
 
     /** Delays the work that writes to one log directory. See {@link NodeDisk#slowLogDirectory}. */
     public ChaosDisk slowLogDirectory(int position, Duration by) {
         return waiting(
-                "slow log directory " + position + " of the disk by " + by.toMillis() + " ms",
+                "slow log directory " + position + " of the disk by "
+                        + Deadline.capped(by).toMillis() + " ms",
                 () -> disk.slowLogDirectory(position, by));
     }
 
     /** Delays every fetch of records, also those of followers. See {@link NodeDisk#slowReads}. */
     public ChaosDisk slowReads(Duration by) {
-        return waiting("slow reads by " + by.toMillis() + " ms on the disk", () -> disk.slowReads(by));
+        return waiting("slow reads by " + Deadline.capped(by).toMillis() + " ms on the disk", () -> disk.slowReads(by));
     }
 
     /** Delays the reads with which a new coordinator loads its log. See {@link NodeDisk#slowLoading}. */
     public ChaosDisk slowLoading(Duration by) {
-        return waiting("slow loading by " + by.toMillis() + " ms on the disk", () -> disk.slowLoading(by));
+        return waiting(
+                "slow loading by " + Deadline.capped(by).toMillis() + " ms on the disk", () -> disk.slowLoading(by));
     }
 
     /**
@@ -137,7 +140,7 @@ public final class ChaosDisk {
     public ChaosDisk slowColdReads(Duration by) {
         ActiveFaults faults = chaos.activeFaults();
         faults.waitingDiskFault(
-                "slow reads of evicted records by " + by.toMillis() + " ms on the disk",
+                "slow reads of evicted records by " + Deadline.capped(by).toMillis() + " ms on the disk",
                 nodeId,
                 () -> faults.hasEvicted(nodeId),
                 () -> disk.slowColdReads(by));

@@ -16,6 +16,7 @@ import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.nodes.faults.FaultListener;
 import io.tidemark.internal.nodes.faults.FaultSentences;
 import io.tidemark.internal.support.failures.Mistake;
+import io.tidemark.internal.support.waiting.Deadline;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -353,14 +354,14 @@ public final class RequestRule {
      * @throws IllegalArgumentException if the time is less than 1 ms
      */
     public RequestFault forgetIdleConnections(Duration idle) {
-        if (idle.toMillis() < 1) {
+        if (Deadline.capped(idle).toMillis() < 1) {
             throw refused(new IllegalArgumentException("Connections cannot be forgotten after [" + idle
                     + "]: give 1 ms or more, or use forgetConnections() for all that are open now"));
         }
         return declare(
                 "forget connections idle for " + idle,
                 "swallows %s on connections that were idle for " + FaultSentences.of(idle),
-                new ConnectionAction.Forget(idle.toMillis()));
+                new ConnectionAction.Forget(Deadline.capped(idle).toMillis()));
     }
 
     /**
@@ -371,7 +372,7 @@ public final class RequestRule {
         return declare(
                 "drop",
                 "drops %s, and ends the connection after " + FaultSentences.of(giveUpAfter),
-                new ConnectionAction.Drop(giveUpAfter.toMillis()));
+                new ConnectionAction.Drop(Deadline.capped(giveUpAfter).toMillis()));
     }
 
     /** Closes the connection cleanly instead of handling the request. */
@@ -391,7 +392,7 @@ public final class RequestRule {
         return declare(
                 "delay by " + by,
                 "delays %s by " + FaultSentences.of(by),
-                new TimingAction.Delay(by.toMillis(), 0, false));
+                new TimingAction.Delay(Deadline.capped(by).toMillis(), 0, false));
     }
 
     /**
@@ -401,10 +402,16 @@ public final class RequestRule {
      * @param jitter how much longer the delay is at most; the seed determines it
      */
     public RequestFault delay(Duration by, Duration jitter) {
+        if (jitter.isNegative()) {
+            throw refused(
+                    new IllegalArgumentException("The jitter of a delay is [" + jitter + "]; expected zero or more"));
+        }
+        Duration longest = Deadline.capped(by).plus(Deadline.capped(jitter));
         return declare(
-                "delay by " + by + " to " + by.plus(jitter),
-                "delays %s by " + FaultSentences.of(by) + " to " + FaultSentences.of(by.plus(jitter)),
-                new TimingAction.Delay(by.toMillis(), jitter.toMillis(), false));
+                "delay by " + by + " to " + longest,
+                "delays %s by " + FaultSentences.of(by) + " to " + FaultSentences.of(longest),
+                new TimingAction.Delay(
+                        Deadline.capped(by).toMillis(), Deadline.capped(jitter).toMillis(), false));
     }
 
     /** Handles each request, but delays its answer. */
@@ -412,7 +419,7 @@ public final class RequestRule {
         return declare(
                 "delay the answer by " + by,
                 "delays the response to %s by " + FaultSentences.of(by),
-                new TimingAction.Delay(by.toMillis(), 0, true));
+                new TimingAction.Delay(Deadline.capped(by).toMillis(), 0, true));
     }
 
     /** Limits the bandwidth of each connection, for requests and answers. */
@@ -486,7 +493,7 @@ public final class RequestRule {
                 .declare(
                         "delay records by " + by,
                         "delays the records in the response to %s by " + FaultSentences.of(by),
-                        new DeliveryAction.Late(by.toMillis()));
+                        new DeliveryAction.Late(Deadline.capped(by).toMillis()));
     }
 
     /**

@@ -397,7 +397,9 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
             throw new IllegalArgumentException(
                     "A cluster cannot start within [" + startTimeout + "]: give it some seconds");
         }
-        this.startTimeout = startTimeout;
+        // Requests and sockets take it as an int.
+        Duration longest = Duration.ofMillis(Integer.MAX_VALUE);
+        this.startTimeout = startTimeout.compareTo(longest) > 0 ? longest : startTimeout;
         return self();
     }
 

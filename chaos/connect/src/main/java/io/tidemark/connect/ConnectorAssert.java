@@ -4,6 +4,7 @@ import io.tidemark.assertions.RepeatingAssert;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.connect.ConnectorState.State;
 import io.tidemark.internal.modules.UnusedWaits;
+import io.tidemark.internal.support.waiting.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class ConnectorAssert extends RepeatingAssert<ConnectorAssert, Conn
 
     private ConnectorAssert(ConnectorHandle connector, Duration timeout) {
         super(connector, ConnectorAssert.class);
-        this.timeout = timeout;
+        this.timeout = Deadline.capped(timeout);
     }
 
     public static ConnectorAssert assertThat(ConnectorHandle connector) {

@@ -23,6 +23,7 @@ import io.tidemark.chaos.internal.numbered.twins.Allowances;
 import io.tidemark.chaos.internal.numbered.twins.Rounds;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.support.text.RecordText;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.requests.ClientFault;
 import java.io.File;
 import java.nio.file.Path;
@@ -370,7 +371,7 @@ public final class ExactlyOnce {
             throw refused(
                     new IllegalArgumentException("The step of closingWindows() must be at least a second: " + step));
         }
-        windowStep = step;
+        windowStep = Deadline.capped(step);
         return this;
     }
 
@@ -723,7 +724,7 @@ public final class ExactlyOnce {
      * begins again with each output, so a slow application only makes the verdict longer.
      */
     public ExactlyOnce patience(Duration patience) {
-        this.patience = patience;
+        this.patience = Deadline.capped(patience);
         return this;
     }
 

@@ -2,6 +2,7 @@ package io.tidemark.chaos.schedule;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.schedule.Schedule.Step;
+import io.tidemark.internal.support.waiting.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -134,13 +135,13 @@ public final class RandomSchedule {
      * after half of this time on average.
      */
     public RandomSchedule every(Duration interval) {
-        intervalMs = Math.max(1, interval.toMillis());
+        intervalMs = Math.max(1, Deadline.capped(interval).toMillis());
         return this;
     }
 
     /** Sets the latest time at which a round begins; 5 s by default. */
     public RandomSchedule lasting(Duration time) {
-        lastingMs = time.toMillis();
+        lastingMs = Deadline.capped(time).toMillis();
         return this;
     }
 
@@ -192,6 +193,7 @@ public final class RandomSchedule {
                             .toList()
                     + " can lose or corrupt data in any cluster; allow it with allowDataLoss()");
         }
+        Script.requireFewRepetitions(intervalMs, lastingMs);
         List<Step> steps = new ArrayList<>();
         AddedNodes membership = new AddedNodes();
         long lastMs = 0;

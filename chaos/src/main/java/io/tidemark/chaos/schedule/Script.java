@@ -4,6 +4,7 @@ import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.schedule.Schedule.Step;
+import io.tidemark.internal.support.waiting.Deadline;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -20,6 +21,8 @@ import java.util.stream.Stream;
  */
 @ApiStatus.Stable
 public final class Script {
+    private static final int MAX_REPETITIONS = 1_000_000;
+
     private final List<Step> steps = new ArrayList<>();
 
     Script() {}
@@ -56,7 +59,16 @@ public final class Script {
         if (time.isNegative()) {
             throw new IllegalArgumentException("Invalid time [" + time + "]: a step cannot be before the start");
         }
-        return time.toMillis();
+        return Deadline.capped(time).toMillis();
+    }
+
+    /** Refuses repetitions whose steps would fill the heap. */
+    static void requireFewRepetitions(long intervalMs, long endMs) {
+        if (endMs / intervalMs > MAX_REPETITIONS) {
+            throw new IllegalArgumentException(
+                    "A step every [" + intervalMs + "] ms until [" + endMs + "] ms is repeated more than "
+                            + MAX_REPETITIONS + " times: use a longer interval or an earlier end");
+        }
     }
 
     /** The interval of a repeated step; {@link #until} sets its end. */
@@ -72,6 +84,7 @@ public final class Script {
 
         /** Sets the end of the repetition, inclusive, as a time after the start. */
         public Moment until(Duration end) {
+            requireFewRepetitions(intervalMs, millis(end));
             List<Long> times = new ArrayList<>();
             for (long atMs = intervalMs; atMs <= millis(end); atMs += intervalMs) {
                 times.add(atMs);
@@ -479,7 +492,7 @@ public final class Script {
         }
 
         private static String ms(Duration time) {
-            return ArgumentType.ofMillis(time.toMillis());
+            return ArgumentType.ofMillis(Deadline.capped(time).toMillis());
         }
     }
 }

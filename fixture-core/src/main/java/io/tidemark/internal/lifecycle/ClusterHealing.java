@@ -8,6 +8,7 @@ import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Failover;
 import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.internal.nodes.node.Readiness;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.state.NodeState;
 import java.time.Duration;
@@ -130,7 +131,7 @@ public final class ClusterHealing {
         if (recovers) {
             recover(nodeIds, timeout, listener);
             steps.nodeIds.removeAll(nodeIds);
-            returnMovedBrokers(timeout.toMillis());
+            returnMovedBrokers(Deadline.capped(timeout).toMillis());
             for (Runnable undo = steps.undos.poll(); undo != null; undo = steps.undos.poll()) {
                 dueUndos.add(undo);
             }
@@ -224,7 +225,7 @@ public final class ClusterHealing {
         recover(
                 nodes.all().stream().filter(node -> nodeIds.contains(node.id())).toList(),
                 true,
-                timeout.toMillis(),
+                Deadline.capped(timeout).toMillis(),
                 listener);
     }
 
@@ -239,7 +240,7 @@ public final class ClusterHealing {
                             return Readiness.missing(view, nodes.brokerIds(), view.allTopics());
                         },
                         List::isEmpty);
-        Recovery.requireNothing(missing, timeout.toMillis());
+        Recovery.requireNothing(missing, Deadline.capped(timeout).toMillis());
     }
 
     /** Brings nodes back, and makes sure that the faults that have ended get no broker fenced afterwards. */

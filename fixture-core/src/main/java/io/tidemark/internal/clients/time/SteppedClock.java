@@ -27,6 +27,8 @@ final class SteppedClock {
     }
 
     long nanoTime() {
-        return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(threads.seenMs(pushedMs.get()));
+        // It wraps around after 292 years, as the JDK's does. A conversion would stop there, and no later step would
+        // count.
+        return System.nanoTime() + threads.seenMs(pushedMs.get()) * TimeUnit.MILLISECONDS.toNanos(1);
     }
 }

@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /** A transactional producer that writes records without keys, except in compacted topics. Thread-safe. */
 public final class TransactionalProducer {
@@ -47,12 +48,14 @@ public final class TransactionalProducer {
      */
     public static TransactionalProducer initialize(
             ClusterNodes nodes, String transactionalId, Duration timeout, String task) {
+        // The coordinator refuses a timeout above its limit, or below 1 ms.
+        long timeoutMs = Math.max(0, Math.min(Integer.MAX_VALUE, TimeUnit.MILLISECONDS.convert(timeout)));
         InitProducerIdResponse response = new TransactionRequests(nodes)
                 .ofCoordinator(
                         transactionalId,
                         new InitProducerIdRequest()
                                 .setTransactionalId(transactionalId)
-                                .setTransactionTimeoutMs((int) timeout.toMillis()),
+                                .setTransactionTimeoutMs((int) timeoutMs),
                         InitProducerIdResponse.class,
                         answer -> ErrorCode.forCode(answer.errorCode()),
                         task)

@@ -1,5 +1,6 @@
 package io.tidemark.internal.nodes.faults;
 
+import io.tidemark.internal.support.waiting.Deadline;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.stream.Collectors;
@@ -43,6 +44,8 @@ public final class FaultSentences {
 
     /** Returns for example "250 ms" or "30 s". */
     public static String of(Duration time) {
-        return time.getNano() == 0 ? time.getSeconds() + " s" : time.toMillis() + " ms";
+        return time.getNano() == 0
+                ? time.getSeconds() + " s"
+                : Deadline.capped(time).toMillis() + " ms";
     }
 }

@@ -10,6 +10,7 @@ import java.util.function.LongSupplier;
  */
 public final class Deadline {
     private static final long LONG_GAP_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration LONGEST = Duration.ofDays(3_652_425);
 
     private final LongSupplier nanoTime;
     private final long timeoutNanos;
@@ -29,6 +30,17 @@ public final class Deadline {
 
     public static Deadline after(long timeoutMs) {
         return after(Duration.ofMillis(timeoutMs));
+    }
+
+    /**
+     * Returns a duration of a user, limited to 10,000 years in both directions. Its milliseconds, and sums of them, fit into a
+     * {@code long}.
+     */
+    public static Duration capped(Duration time) {
+        if (time.compareTo(LONGEST) > 0) {
+            return LONGEST;
+        }
+        return time.compareTo(LONGEST.negated()) < 0 ? LONGEST.negated() : time;
     }
 
     /** Lets the timeout begin again. */

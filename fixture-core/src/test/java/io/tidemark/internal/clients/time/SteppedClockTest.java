@@ -12,6 +12,16 @@ class SteppedClockTest {
     private final SteppedClock clock = new SteppedClock(threads);
 
     @Test
+    void aStepStillCountsAfterAThousandYears() {
+        clock.advance(Duration.ofDays(365_000).toMillis());
+        long startNanos = clock.nanoTime();
+
+        clock.advance(STEP.toMillis());
+
+        assertThat(clock.nanoTime() - startNanos).isGreaterThanOrEqualTo(STEP.toNanos());
+    }
+
+    @Test
     void timeOfAWorkingThreadLeapsAtItsNextWait() {
         threads.onWait();
         long startMs = clock.wallTimeMs();
