@@ -5,17 +5,13 @@ import io.tidemark.chaos.history.History.Poll;
 import io.tidemark.chaos.history.History.Seen;
 import io.tidemark.chaos.history.History.Send;
 import io.tidemark.chaos.history.HistoryIndex.Entry;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +25,20 @@ final class CycleCheck {
     private static final String NO_WRITE_ISOLATION =
             "Kafka does not isolate the writes of transactions from each other: they may interleave in a partition";
 
-    /** A dependency between two transactions. */
-    private record Edge(long from, long to, boolean isWrite, String because) {}
+    /**
+     * A dependency between two transactions, through a value in a partition.
+     *
+     * @param valueBefore the value that precedes it in the log; null if the dependency is that it was read
+     */
+    private record Edge(
+            long from, long to, String partition, @Nullable String valueBefore, String value) implements Cycles.Edge {
+        @Override
+        public String toString() {
+            return valueBefore == null
+                    ? from + " -wr-> " + to + " by [" + value + "] seen in " + partition
+                    : from + " -ww-> " + to + " by [" + valueBefore + "] before [" + value + "] in " + partition;
+        }
+    }
 
     private final HistoryIndex index;
     private final List<Anomaly> anomalies;
@@ -65,11 +73,7 @@ final class CycleCheck {
                 long transaction = writerOf(value);
                 if (transaction != History.NO_TRANSACTION) {
                     if (before != History.NO_TRANSACTION && before != transaction) {
-                        edges.add(new Edge(
-                                before,
-                                transaction,
-                                true,
-                                "[" + valueBefore + "] before [" + value + "] in " + log.getKey()));
+                        edges.add(new Edge(before, transaction, log.getKey(), valueBefore, value));
                     }
                     before = transaction;
                     valueBefore = value;
@@ -89,7 +93,7 @@ final class CycleCheck {
             for (Seen seen : poll.seen()) {
                 long writer = writerOf(seen.value());
                 if (writer != History.NO_TRANSACTION && writer != reader) {
-                    edges.add(new Edge(writer, reader, false, "[" + seen.value() + "] seen in " + seen.partition()));
+                    edges.add(new Edge(writer, reader, seen.partition(), null, seen.value()));
                 }
             }
         }
@@ -98,66 +102,18 @@ final class CycleCheck {
 
     /** Returns the transaction that sent a value; NO_TRANSACTION if the value was sent more than once. */
     private long writerOf(String value) {
-        List<Send> sends = index.sendsOf(value);
-        return sends.size() == 1 ? sends.get(0).transaction() : History.NO_TRANSACTION;
+        ValueTrace trace = index.traceOf(value);
+        Send send = trace.lastSend();
+        return send != null && trace.sendCount() == 1 ? send.transaction() : History.NO_TRANSACTION;
     }
 
     private void report(Kind kind, List<Edge> edges, Set<Long> blamed, @Nullable String allowedBy) {
-        Map<Long, List<Edge>> graph = new TreeMap<>();
-        edges.forEach(edge ->
-                graph.computeIfAbsent(edge.from(), none -> new ArrayList<>()).add(edge));
-        for (long start : graph.keySet()) {
-            List<Edge> circle = blamed.contains(start) ? List.of() : shortestCircle(graph, start);
-            if (!circle.isEmpty()) {
-                Set<Long> members = new TreeSet<>();
-                circle.forEach(edge -> members.add(edge.from()));
-                blamed.addAll(members);
-                anomalies.add(new Anomaly(kind, "transactions " + members, told(circle), allowedBy));
-            }
+        for (List<Edge> cycle : new Cycles<>(edges).find(blamed)) {
+            anomalies.add(new Anomaly(
+                    kind,
+                    "transactions " + cycle.stream().map(Edge::from).sorted().toList(),
+                    cycle.stream().map(Edge::toString).collect(Collectors.joining("; ")),
+                    allowedBy));
         }
-    }
-
-    /** Searches breadth first for the shortest cycle from a transaction back to itself; empty if there is none. */
-    private static List<Edge> shortestCircle(Map<Long, List<Edge>> graph, long start) {
-        Map<Long, Edge> cameBy = new HashMap<>();
-        Deque<Long> next = new ArrayDeque<>(List.of(start));
-        while (!next.isEmpty()) {
-            long at = next.removeFirst();
-            for (Edge edge : graph.getOrDefault(at, List.of())) {
-                if (edge.to() == start) {
-                    return circle(cameBy, start, edge);
-                }
-                if (!cameBy.containsKey(edge.to())) {
-                    cameBy.put(edge.to(), edge);
-                    next.addLast(edge.to());
-                }
-            }
-        }
-        return List.of();
-    }
-
-    private static List<Edge> circle(Map<Long, Edge> cameBy, long start, Edge closing) {
-        Deque<Edge> circle = new ArrayDeque<>(List.of(closing));
-        long at = closing.from();
-        while (at != start) {
-            Edge edge = cameBy.get(at);
-            if (edge == null) {
-                throw new IllegalStateException("No way from " + start + " to " + at + " though it was found");
-            }
-            circle.addFirst(edge);
-            at = edge.from();
-        }
-        return List.copyOf(circle);
-    }
-
-    private static String told(List<Edge> circle) {
-        StringBuilder text = new StringBuilder();
-        circle.forEach(edge -> text.append(edge.from())
-                .append(edge.isWrite() ? " -ww-> " : " -wr-> ")
-                .append(edge.to())
-                .append(" by ")
-                .append(edge.because())
-                .append("; "));
-        return text.substring(0, text.length() - 2);
     }
 }

@@ -7,15 +7,18 @@ import io.tidemark.chaos.history.History.Seen;
 import io.tidemark.chaos.history.History.Send;
 import io.tidemark.chaos.history.History.SendOutcome;
 import io.tidemark.chaos.history.History.Transaction;
+import io.tidemark.chaos.history.ReadRanges.Span;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,12 +38,8 @@ final class HistoryIndex {
     /** A record at an offset. */
     record Entry(String value, @Nullable String key) {}
 
-    /** A range of offsets that one consumer read without a gap; {@code endOffset} is exclusive. */
-    record Span(String lane, long startOffset, long endOffset) {
-        boolean covers(long offset) {
-            return startOffset <= offset && offset < endOffset;
-        }
-    }
+    /** A consumer as the reader of one partition. */
+    record Reading(String lane, String partition) {}
 
     /** The partition and offset at which a value was read. */
     record Place(String partition, long offset) implements Comparable<Place> {
@@ -58,11 +57,14 @@ final class HistoryIndex {
 
     private final History history;
     private final Map<Long, Transaction> transactions = new HashMap<>();
-    private final Map<String, List<Send>> sendsByValue = new LinkedHashMap<>();
+    private final Map<String, ValueTrace> traces = new LinkedHashMap<>();
     private final Map<String, NavigableMap<Long, List<Entry>>> logs = new TreeMap<>();
-    private final Map<String, Set<Place>> seenByAll = new HashMap<>();
-    private final Map<String, Set<Place>> seenCommitted = new HashMap<>();
-    private final Map<String, List<Span>> spans = new HashMap<>();
+    private final List<Object> moves = new ArrayList<>();
+    private final Map<String, ReadRanges> ranges = new HashMap<>();
+    private final Map<String, LogEnd> ends = new HashMap<>();
+    /** The highest offset of each key, for the partitions that were asked for. */
+    private final Map<String, Map<String, Long>> newestOffsets = new HashMap<>();
+
     private final Map<String, NavigableMap<Long, Long>> transactionsByEnd = new HashMap<>();
 
     HistoryIndex(History history) {
@@ -70,9 +72,8 @@ final class HistoryIndex {
         history.transactions().forEach(transaction -> transactions.put(transaction.number(), transaction));
         findTransactionsOfProcesses();
         for (Send send : history.sends()) {
-            sendsByValue
-                    .computeIfAbsent(send.value(), none -> new ArrayList<>())
-                    .add(send);
+            traces.computeIfAbsent(send.value(), none -> new ValueTrace())
+                    .onSend(send, standing(send), transactionOf(send));
             if (send.outcome() == SendOutcome.OK && standing(send) == Standing.WRITTEN) {
                 add(partitionOf(send), send.offset(), new Entry(send.value(), send.key()));
             }
@@ -80,16 +81,18 @@ final class HistoryIndex {
         for (Poll poll : history.polls()) {
             for (Seen seen : poll.seen()) {
                 add(seen.partition(), seen.offset(), new Entry(seen.value(), seen.key()));
-                Place place = new Place(seen.partition(), seen.offset());
-                seenByAll.computeIfAbsent(seen.value(), none -> new TreeSet<>()).add(place);
-                if (poll.committedOnly()) {
-                    seenCommitted
-                            .computeIfAbsent(seen.value(), none -> new TreeSet<>())
-                            .add(place);
-                }
+                traces.computeIfAbsent(seen.value(), none -> new ValueTrace())
+                        .onSeen(new Place(seen.partition(), seen.offset()), poll.committedOnly());
             }
         }
-        findSpans();
+        moves.addAll(history.positions());
+        moves.addAll(history.polls());
+        moves.sort(Comparator.comparingLong(
+                move -> move instanceof Position position ? position.step() : ((Poll) move).step()));
+        findSpans().forEach((partition, spans) -> ranges.put(partition, new ReadRanges(spans)));
+        history.logEnds()
+                .forEach(end -> ends.merge(
+                        end.partition(), end, (first, next) -> next.endOffset() > first.endOffset() ? next : first));
     }
 
     private void findTransactionsOfProcesses() {
@@ -108,51 +111,39 @@ final class HistoryIndex {
     }
 
     private void add(String partition, long offset, Entry entry) {
-        List<Entry> entries = logs.computeIfAbsent(partition, none -> new TreeMap<>())
-                .computeIfAbsent(offset, none -> new ArrayList<>());
-        if (entries.stream().noneMatch(known -> known.value().equals(entry.value()))) {
-            entries.add(entry);
-        }
+        logs.computeIfAbsent(partition, none -> new TreeMap<>())
+                .merge(
+                        offset,
+                        List.of(entry),
+                        (known, added) -> known.stream()
+                                        .anyMatch(other -> other.value().equals(entry.value()))
+                                ? known
+                                : Stream.concat(known.stream(), added.stream()).toList());
     }
 
-    private void findSpans() {
-        record Reading(String lane, String partition) {}
-        record Move(long step, Reading reading, long from, long to) {}
-        List<Move> moves = new ArrayList<>();
-        for (Position position : history.positions()) {
-            moves.add(new Move(
-                    position.step(),
-                    new Reading(position.lane(), position.partition()),
-                    position.offset(),
-                    History.UNKNOWN));
-        }
-        for (Poll poll : history.polls()) {
-            for (Seen seen : poll.seen()) {
-                moves.add(new Move(
-                        poll.step(), new Reading(poll.lane(), seen.partition()), seen.offset(), seen.offset() + 1));
-            }
-        }
-        moves.sort((a, b) -> Long.compare(a.step(), b.step()));
+    /** Returns the spans of each partition, the oldest first. */
+    private Map<String, List<Span>> findSpans() {
+        Map<String, List<Span>> spans = new HashMap<>();
         Map<Reading, Long> starts = new HashMap<>();
-        for (Move move : moves) {
-            if (move.to() == History.UNKNOWN) {
-                if (move.from() == History.UNKNOWN) {
-                    starts.remove(move.reading());
-                } else {
-                    starts.put(move.reading(), move.from());
+        for (Object move : moves) {
+            if (move instanceof Position position) {
+                starts.compute(
+                        new Reading(position.lane(), position.partition()),
+                        (reading, before) -> position.offset() == History.UNKNOWN ? null : position.offset());
+            } else if (move instanceof Poll poll) {
+                for (Seen seen : poll.seen()) {
+                    long start = starts.merge(new Reading(poll.lane(), seen.partition()), seen.offset(), Math::min);
+                    addSpan(spans, seen.partition(), new Span(poll.lane(), start, seen.offset() + 1));
                 }
-            } else {
-                long start = Math.min(starts.getOrDefault(move.reading(), move.from()), move.from());
-                starts.put(move.reading(), start);
-                addSpan(move.reading().partition(), new Span(move.reading().lane(), start, move.to()));
             }
         }
         for (LogEnd end : history.logEnds()) {
-            addSpan(end.partition(), new Span(end.process(), end.startOffset(), end.endOffset()));
+            addSpan(spans, end.partition(), new Span(end.process(), end.startOffset(), end.endOffset()));
         }
+        return spans;
     }
 
-    private void addSpan(String partition, Span span) {
+    private static void addSpan(Map<String, List<Span>> spans, String partition, Span span) {
         List<Span> known = spans.computeIfAbsent(partition, none -> new ArrayList<>());
         int last = known.size() - 1;
         // Each record extends the span of its consumer: keep only the longest one.
@@ -170,12 +161,19 @@ final class HistoryIndex {
         return history;
     }
 
-    Map<String, List<Send>> sendsByValue() {
-        return sendsByValue;
+    /** Returns each {@link Position} and each {@link Poll}, in the order of their steps. */
+    List<Object> moves() {
+        return moves;
     }
 
-    List<Send> sendsOf(String value) {
-        return sendsByValue.getOrDefault(value, List.of());
+    /** Returns the trace of each value, in the order of their first sends. */
+    Map<String, ValueTrace> traces() {
+        return traces;
+    }
+
+    /** Returns the trace of a value that was sent or polled. */
+    ValueTrace traceOf(String value) {
+        return Objects.requireNonNull(traces.get(value));
     }
 
     /** Returns the known records of each log, by partition and offset: acknowledged and committed, or read. */
@@ -196,39 +194,40 @@ final class HistoryIndex {
     }
 
     Set<Place> seenAnywhere(String value) {
-        return seenByAll.getOrDefault(value, Set.of());
+        return traceOf(value).seenAnywhere();
     }
 
     Set<Place> seenCommitted(String value) {
-        return seenCommitted.getOrDefault(value, Set.of());
+        return traceOf(value).seenCommitted();
     }
 
     /** Returns a range that a consumer read and that contains this offset, or null. */
     @Nullable
     Span passedOver(String partition, long offset) {
-        return spans.getOrDefault(partition, List.of()).stream()
-                .filter(span -> span.covers(offset))
-                .findFirst()
-                .orElse(null);
+        ReadRanges read = ranges.get(partition);
+        return read == null ? null : read.firstOver(offset);
     }
 
     /** Returns the greatest end to which the partition was read, or null if it was never read to its end. */
     @Nullable
     LogEnd endOf(String partition) {
-        return history.logEnds().stream()
-                .filter(end -> end.partition().equals(partition))
-                .max((a, b) -> Long.compare(a.endOffset(), b.endOffset()))
-                .orElse(null);
+        return ends.get(partition);
     }
 
     /** Returns true if a newer record with the same key is known, so that compaction may have removed this one. */
     boolean hasNewer(String partition, long offset, @Nullable String key) {
-        NavigableMap<Long, List<Entry>> log = logs.get(partition);
         return key != null
-                && log != null
-                && log.tailMap(offset, false).values().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(entry -> key.equals(entry.key()));
+                && newestOffsets
+                                .computeIfAbsent(partition, this::newestOffsetsIn)
+                                .getOrDefault(key, offset)
+                        > offset;
+    }
+
+    private Map<String, Long> newestOffsetsIn(String partition) {
+        Map<String, Long> newest = new HashMap<>();
+        logs.getOrDefault(partition, new TreeMap<>())
+                .forEach((offset, entries) -> entries.forEach(entry -> newest.put(entry.key(), offset)));
+        return newest;
     }
 
     Standing standing(Send send) {

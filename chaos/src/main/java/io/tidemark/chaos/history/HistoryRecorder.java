@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -47,6 +48,9 @@ public final class HistoryRecorder {
     private final List<Position> positions = new ArrayList<>();
     private final List<OpenTransaction> transactions = new ArrayList<>();
     private final List<LogEnd> logEnds = new ArrayList<>();
+    /** One copy of each name of a lane or a partition, which each record would otherwise have for itself. */
+    private final Map<String, String> names = new ConcurrentHashMap<>();
+
     private long steps;
     private long clients;
 
@@ -141,7 +145,7 @@ public final class HistoryRecorder {
                 steps++,
                 History.UNKNOWN,
                 process,
-                lane,
+                shared(lane),
                 number,
                 partition,
                 History.UNKNOWN,
@@ -189,7 +193,7 @@ public final class HistoryRecorder {
         List<Seen> seen = new ArrayList<>();
         for (ConsumerRecord<?, ?> record : records) {
             seen.add(new Seen(
-                    record.topic() + "-" + record.partition(),
+                    shared(record.topic() + "-" + record.partition()),
                     record.offset(),
                     text(record.key()),
                     RecordText.shown(record.value())));
@@ -197,6 +201,10 @@ public final class HistoryRecorder {
         if (!seen.isEmpty()) {
             polled(process, lane, committedOnly, seen);
         }
+    }
+
+    private String shared(String name) {
+        return names.computeIfAbsent(name, first -> first);
     }
 
     static @Nullable String text(@Nullable Object key) {
@@ -213,7 +221,7 @@ public final class HistoryRecorder {
 
         /** Records an acknowledgement. With the offset -1, as with {@code acks=0}, the outcome is indeterminate. */
         public void ok(String partition, long offset) {
-            tell(partition, offset, offset < 0 ? SendOutcome.INDETERMINATE : SendOutcome.OK, "");
+            tell(shared(partition), offset, offset < 0 ? SendOutcome.INDETERMINATE : SendOutcome.OK, "");
         }
 
         /** Records that the record was not written and never will be. */

@@ -7,7 +7,7 @@ import io.tidemark.chaos.history.History.Seen;
 import io.tidemark.chaos.history.History.Send;
 import io.tidemark.chaos.history.History.SendOutcome;
 import io.tidemark.chaos.history.HistoryIndex.Entry;
-import io.tidemark.chaos.history.HistoryIndex.Standing;
+import io.tidemark.chaos.history.HistoryIndex.Reading;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -88,12 +88,8 @@ final class OrderChecks {
     private record Last(long offset, long step, long transaction) {}
 
     private void checkPolls() {
-        record Reading(String lane, String partition) {}
-        List<Object> moves = new ArrayList<>(index.history().positions());
-        moves.addAll(index.history().polls());
-        moves.sort(Comparator.comparingLong(OrderChecks::step));
         Map<Reading, Last> lasts = new HashMap<>();
-        for (Object move : moves) {
+        for (Object move : index.moves()) {
             if (move instanceof Position position) {
                 lasts.remove(new Reading(position.lane(), position.partition()));
             } else if (move instanceof Poll poll) {
@@ -101,17 +97,13 @@ final class OrderChecks {
                 for (Seen seen : poll.seen()) {
                     Reading reading = new Reading(poll.lane(), seen.partition());
                     Last last = lasts.get(reading);
-                    if (last != null) {
+                    if (last != null && seen.offset() != last.offset() + 1) {
                         checkGoesOn(poll, seen, last, transaction);
                     }
                     lasts.put(reading, new Last(seen.offset(), poll.step(), transaction));
                 }
             }
         }
-    }
-
-    private static long step(Object move) {
-        return move instanceof Position position ? position.step() : ((Poll) move).step();
     }
 
     private void checkGoesOn(Poll poll, Seen seen, Last last, long transaction) {
@@ -158,6 +150,6 @@ final class OrderChecks {
     private boolean isFor(Poll poll, Entry entry) {
         return !poll.committedOnly()
                 || !index.seenCommitted(entry.value()).isEmpty()
-                || index.sendsOf(entry.value()).stream().anyMatch(send -> index.standing(send) == Standing.WRITTEN);
+                || index.traceOf(entry.value()).isWritten();
     }
 }

@@ -6,8 +6,6 @@ import io.tidemark.chaos.history.History.Seen;
 import io.tidemark.chaos.history.History.Send;
 import io.tidemark.chaos.history.History.Transaction;
 import io.tidemark.chaos.history.History.TransactionEnd;
-import io.tidemark.chaos.history.HistoryIndex.Standing;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -36,9 +34,13 @@ final class ReadChecks {
         }
         for (Poll poll : index.history().polls()) {
             for (Seen seen : poll.seen()) {
-                List<Send> sends = index.sendsOf(seen.value());
-                if (!sends.isEmpty()) {
-                    checkIsCommitted(poll, seen, sends);
+                ValueTrace trace = index.traceOf(seen.value());
+                // Of several sends of the value, the last one is the most likely explanation.
+                Send send = trace.lastSend();
+                if (send != null) {
+                    if (!trace.mayBeCommittedAt(poll.step())) {
+                        addUncommitted(poll, seen, send);
+                    }
                 } else if (topics.contains(topicOf(seen.partition())) && !allowances.otherWriters()) {
                     add(Kind.UNWRITTEN_READ, poll, seen, "but no recorded producer sent it", null);
                 }
@@ -46,12 +48,7 @@ final class ReadChecks {
         }
     }
 
-    private void checkIsCommitted(Poll poll, Seen seen, List<Send> sends) {
-        if (sends.stream().anyMatch(send -> isCommittedBy(send, poll))) {
-            return;
-        }
-        // Of several sends of the value, the last one is the most likely explanation.
-        Send send = sends.stream().max(Comparator.comparingLong(Send::step)).orElseThrow();
+    private void addUncommitted(Poll poll, Seen seen, Send send) {
         Transaction transaction = index.transactionOf(send);
         if (transaction == null) {
             add(
@@ -80,13 +77,6 @@ final class ReadChecks {
                                     : " was committed only later (step " + transaction.commitStep() + ")"),
                     allowedBy(poll, send));
         }
-    }
-
-    /** Returns true if a {@code read_committed} consumer may have seen this send at the time of the poll. */
-    private boolean isCommittedBy(Send send, Poll poll) {
-        Transaction transaction = index.transactionOf(send);
-        return index.standing(send) != Standing.NOT_WRITTEN
-                && (transaction == null || transaction.commitStep() <= poll.step());
     }
 
     private @Nullable String allowedBy(Poll poll, Send send) {

@@ -7,8 +7,8 @@ import io.tidemark.chaos.history.History.Transaction;
 import io.tidemark.chaos.history.History.TransactionEnd;
 import io.tidemark.chaos.history.HistoryIndex.Entry;
 import io.tidemark.chaos.history.HistoryIndex.Place;
-import io.tidemark.chaos.history.HistoryIndex.Span;
 import io.tidemark.chaos.history.HistoryIndex.Standing;
+import io.tidemark.chaos.history.ReadRanges.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class WriteChecks {
 
     void check() {
         index.history().sends().forEach(this::checkIsThere);
-        index.sendsByValue().keySet().forEach(this::checkIsOnce);
+        index.traces().forEach(this::checkIsOnce);
         index.logs()
                 .forEach((partition, log) -> log.forEach((offset, entries) -> checkIsOne(partition, offset, entries)));
         checkTransactionsAreWhole();
@@ -73,17 +73,14 @@ final class WriteChecks {
         return allowances.compacted().contains(partition) && index.hasNewer(partition, send.offset(), send.key());
     }
 
-    private void checkIsOnce(String value) {
-        boolean isTransactional =
-                index.sendsOf(value).stream().anyMatch(send -> send.transaction() != History.NO_TRANSACTION);
+    private void checkIsOnce(String value, ValueTrace trace) {
         // Consumers with read_uncommitted also see aborted records, which the application may have sent again.
-        Set<Place> places = isTransactional ? index.seenCommitted(value) : index.seenAnywhere(value);
-        if (places.size() > 1) {
+        Set<Place> places = trace.isTransactional() ? trace.seenCommitted() : trace.seenAnywhere();
+        if (places.size() > 1 && trace.sendCount() > 0) {
             add(
                     Kind.DUPLICATE,
                     places.iterator().next().partition(),
-                    "[" + value + "] is at " + places + ", and was sent "
-                            + index.sendsOf(value).size() + " times",
+                    "[" + value + "] is at " + places + ", and was sent " + trace.sendCount() + " times",
                     null);
         }
     }
