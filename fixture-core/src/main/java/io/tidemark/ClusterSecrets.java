@@ -67,9 +67,8 @@ public final class ClusterSecrets {
 
     /** Returns true if a recording of the cluster may have something that its pages hide. */
     public static boolean mayBeInRecording(Cluster cluster, Path file) {
-        return new RecordedSecrets(of(cluster), (topic, record) -> cluster.services()
-                        .decode(topic, List.of(record))
-                        .get(0))
+        return new RecordedSecrets(
+                        of(cluster), (topic, record) -> cluster.services().decode(topic, record))
                 .mayBeIn(file);
     }
 
