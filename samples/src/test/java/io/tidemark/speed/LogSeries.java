@@ -40,7 +40,7 @@ final class LogSeries {
     }
 
     private static void records(Bench bench) throws Exception {
-        try (Cluster cluster = start(bench, 3, 1, "segment.bytes", "4000000")) {
+        try (Cluster cluster = start(bench, 3, 1, "segment.bytes", "1048576")) {
             Orders.write(cluster, TOPIC, 0, bench.size(), 0);
             PartitionHandle orders = cluster.partition(TOPIC, 0);
             streams(bench, cluster, bench.size());
@@ -54,7 +54,7 @@ final class LogSeries {
     }
 
     private static void megabytes(Bench bench) throws Exception {
-        try (Cluster cluster = start(bench, 2, 1, "segment.bytes", "100000000")) {
+        try (Cluster cluster = start(bench, 2, 1, "segment.bytes", "4000000")) {
             Orders.write(cluster, TOPIC, 0, bench.size() * 100, 9_900);
             streams(bench, cluster, bench.size() * 100);
             replicas(bench, cluster.partition(TOPIC, 0));

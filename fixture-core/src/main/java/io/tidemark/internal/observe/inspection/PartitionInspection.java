@@ -11,6 +11,7 @@ import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.content.files.ReplicaFiles;
 import io.tidemark.internal.content.records.HeapBudget;
 import io.tidemark.internal.nodes.node.ClusterNodes;
+import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
@@ -36,12 +37,16 @@ import org.jspecify.annotations.Nullable;
 public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) {
     /** Returns the current state; throws an exception if the partition does not exist. */
     public PartitionState state() {
-        return nodes.view().partition(partition.topic(), partition.partition());
+        return view().partition(partition.topic(), partition.partition());
     }
 
     /** Returns the current state; empty if the partition does not exist. */
     public Optional<PartitionState> stateIfPresent() {
-        return Optional.ofNullable(nodes.view().partitionOrNull(partition.topic(), partition.partition()));
+        return Optional.ofNullable(view().partitionOrNull(partition.topic(), partition.partition()));
+    }
+
+    private ClusterView view() {
+        return nodes.view(partition.topic(), partition.partition());
     }
 
     public long highWatermark(PartitionState state) {
@@ -165,7 +170,7 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
     }
 
     private @Nullable String currentTopicId() {
-        MetadataReport metadata = nodes.view().metadata();
+        MetadataReport metadata = nodes.viewOfMetadata().metadata();
         MetadataReport.Topic current = metadata == null ? null : metadata.topic(partition.topic());
         return current == null ? null : current.id().toString();
     }
