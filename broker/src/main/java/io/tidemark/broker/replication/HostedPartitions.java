@@ -33,7 +33,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -346,17 +345,22 @@ public final class HostedPartitions implements MetadataListener {
     }
 
     private void reconfigure(MetadataDelta delta) {
-        if (delta.changedConfigs().contains(ConfigResource.brokerDefault())
-                || delta.changedConfigs().contains(ConfigResource.broker(brokerId))) {
-            // Broker configs are the defaults of all topic configs.
-            Set<String> topics = new LinkedHashSet<>();
-            partitions.keySet().forEach(partition -> topics.add(partition.topic()));
-            topics.forEach(this::reconfigure);
-        } else {
-            for (ConfigResource resource : delta.changedConfigs()) {
-                if (resource.type() == ConfigResource.TOPIC) {
-                    reconfigure(resource.name());
-                }
+        Set<ConfigResource> changed = delta.changedConfigs();
+        if (changed.isEmpty()) {
+            return;
+        }
+        // Broker configs are the defaults of all topic configs.
+        boolean isForAll =
+                changed.contains(ConfigResource.brokerDefault()) || changed.contains(ConfigResource.broker(brokerId));
+        Map<String, ConfigValues> byTopic = new HashMap<>();
+        for (HostedPartition partition : partitions.values()) {
+            String topic = partition.id().topic();
+            if (isForAll || changed.contains(new ConfigResource(ConfigResource.TOPIC, topic))) {
+                ConfigValues values = byTopic.computeIfAbsent(topic, this::topicConfig);
+                partition.onSettings(
+                        leaderSettings(values),
+                        LogConfig.of(values),
+                        newest(partition).leaderEpoch());
             }
         }
     }
@@ -470,18 +474,6 @@ public final class HostedPartitions implements MetadataListener {
     }
 
     // ---- configuration
-
-    private void reconfigure(String topic) {
-        ConfigValues values = topicConfig(topic);
-        for (HostedPartition partition : partitions.values()) {
-            if (partition.id().topic().equals(topic)) {
-                partition.onSettings(
-                        leaderSettings(values),
-                        LogConfig.of(values),
-                        newest(partition).leaderEpoch());
-            }
-        }
-    }
 
     /** Returns the configs that are in effect for a topic. */
     public ConfigValues topicConfig(String topic) {
