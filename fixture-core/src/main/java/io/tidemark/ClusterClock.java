@@ -99,7 +99,7 @@ public final class ClusterClock {
         if (movesClients) {
             ClientTime.advance(by.toMillis(), stepMs -> {
                 clock.advance(stepMs);
-                cluster.view();
+                cluster.members().viewOfMetadata();
             });
             cluster.faultLog()
                     .add(

@@ -105,10 +105,12 @@ public final class ClusterGroups {
 
     /** Returns the partitions whose groups are unknown now: a new leader has to load them first. */
     private List<String> coordinatorsNotReady() {
-        ClusterView view = cluster.view();
-        return view.partitions().stream()
-                .filter(partition -> partition.topic().equals(InternalTopics.CONSUMER_OFFSETS))
-                .filter(partition -> !view.hasLeaderInOffice(partition.topic(), partition.partition()))
+        return cluster
+                .members()
+                .view(InternalTopics.CONSUMER_OFFSETS, -1)
+                .partitionsOf(InternalTopics.CONSUMER_OFFSETS)
+                .stream()
+                .filter(partition -> !ClusterView.hasLeaderInOffice(partition))
                 .map(PartitionState::toString)
                 .toList();
     }
@@ -118,8 +120,9 @@ public final class ClusterGroups {
 
     private List<Disconnected> disconnected() {
         Set<String> connected = cluster.journal().connectedClients();
+        ClusterView view = cluster.members().viewOfMetadata();
         return GroupInspection.ids(cluster.members()).stream()
-                .flatMap(groupId -> GroupInspection.of(cluster.members(), groupId).stream())
+                .flatMap(groupId -> GroupInspection.of(cluster.members(), view, groupId).stream())
                 .map(group -> new Disconnected(
                         group,
                         group.members().stream()

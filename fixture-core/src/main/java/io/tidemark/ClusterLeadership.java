@@ -49,7 +49,7 @@ public final class ClusterLeadership {
      * @throws ClusterException if the broker is not elected in time
      */
     public void elect(String topic, int partition, int brokerId) {
-        NewLeader wanted = new NewLeader(cluster.view().partition(topic, partition), brokerId);
+        NewLeader wanted = new NewLeader(stateOf(topic, partition), brokerId);
         elect(List.of(wanted));
         record(wanted);
     }
@@ -69,7 +69,7 @@ public final class ClusterLeadership {
             }
         }
         election.elect(changes);
-        ClusterView after = cluster.view();
+        ClusterView after = election.viewOf(changes);
         cluster.running()
                 .failover()
                 .afterElections(changes.stream().map(change -> change.in(after)).toList());
@@ -99,7 +99,7 @@ public final class ClusterLeadership {
      */
     public int electUnclean(String topic, int partition) {
         int leader = election.electUnclean(topic, partition);
-        cluster.running().failover().afterElections(List.of(cluster.view().partition(topic, partition)));
+        cluster.running().failover().afterElections(List.of(stateOf(topic, partition)));
         cluster.faultLog()
                 .add(
                         topic + "-" + partition,
@@ -164,7 +164,7 @@ public final class ClusterLeadership {
      * @throws IllegalStateException if the ISR has no other replica
      */
     public int move(String topic, int partition) {
-        PartitionState state = cluster.view().partition(topic, partition);
+        PartitionState state = stateOf(topic, partition);
         List<Integer> others = othersInSync(state);
         int now = state.leader().orElse(-1);
         int next = others.stream()
@@ -219,13 +219,14 @@ public final class ClusterLeadership {
     }
 
     private List<NewLeader> withCurrentStates(List<NewLeader> leaders) {
-        if (leaders.isEmpty()) {
-            return leaders;
-        }
-        ClusterView view = cluster.view();
+        ClusterView view = election.viewOf(leaders);
         return leaders.stream()
                 .map(leader -> new NewLeader(leader.in(view), leader.brokerId()))
                 .toList();
+    }
+
+    private PartitionState stateOf(String topic, int partition) {
+        return cluster.members().view(topic, partition).partition(topic, partition);
     }
 
     private static List<Integer> othersInSync(PartitionState state) {

@@ -123,7 +123,7 @@ public final class ClusterNode {
     public void awaitReady(Duration timeout) {
         Readiness.awaitNothing(
                 nodes,
-                () -> Readiness.missingOf(nodes.view(), id(), isBroker()),
+                () -> Readiness.missingOf(nodes.viewOfMetadata(), id(), isBroker()),
                 "The " + this + " is not ready",
                 Deadline.capped(timeout).toMillis());
     }
@@ -182,7 +182,7 @@ public final class ClusterNode {
     }
 
     private RequestAnswer send(ExactRequest request) {
-        MetadataReport metadata = nodes.view().metadata();
+        MetadataReport metadata = nodes.viewOfMetadata().metadata();
         try {
             return request.withTopicIds(name -> {
                         Topic topic = metadata == null ? null : metadata.topic(name);
@@ -252,7 +252,7 @@ public final class ClusterNode {
             throw new IllegalArgumentException(
                     "Node [" + id() + "] has no replica of " + partition + "; name one of the brokers " + replicas);
         }
-        node.losePower(partition.topicPartition(), fromOffset, nodes.view());
+        node.losePower(partition.topicPartition(), fromOffset, nodes.view(partition.topic(), partition.partition()));
         cluster.failover().afterCrash(node);
     }
 

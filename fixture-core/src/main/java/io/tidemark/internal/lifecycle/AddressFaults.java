@@ -221,7 +221,7 @@ public final class AddressFaults implements AutoCloseable {
             if (!broker.equals(brokers.get(0))) {
                 Wait.upTo(pause, "the end of the pause before " + broker)
                         .every(Duration.ofMillis(50))
-                        .failingOn(nodes::view)
+                        .failingOn(nodes::viewOfMetadata)
                         .until(() -> false);
             }
             moves.move(List.of(broker));

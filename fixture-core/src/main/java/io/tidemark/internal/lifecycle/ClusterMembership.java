@@ -65,7 +65,7 @@ public final class ClusterMembership {
         start(broker);
         Readiness.awaitNothing(
                 nodes,
-                () -> Readiness.missingOf(nodes.view(), id, true),
+                () -> Readiness.missingOf(nodes.viewOfMetadata(), id, true),
                 "The new " + broker + " is not ready",
                 timeoutMs());
         broker.recordAction("added", "was added");
@@ -216,7 +216,7 @@ public final class ClusterMembership {
     }
 
     private void unregister(int id) {
-        MetadataReport before = nodes.view().metadata();
+        MetadataReport before = nodes.viewOfMetadata().metadata();
         boolean wasRegistered = before == null || before.brokers().containsKey(id);
         Answer<UnregisterBrokerResponse> answer = nodes.askController(
                 new UnregisterBrokerRequest().setBrokerId(id),
@@ -231,7 +231,7 @@ public final class ClusterMembership {
         }
         Readiness.awaitNothing(
                 nodes,
-                () -> nodes.view().snapshots().values().stream()
+                () -> nodes.viewOfMetadata().snapshots().values().stream()
                         .filter(node ->
                                 node.nodeId() != id && node.metadata().brokers().containsKey(id))
                         .map(node -> "node " + node.nodeId() + " still has it registered")

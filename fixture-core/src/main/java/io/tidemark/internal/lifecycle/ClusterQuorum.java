@@ -107,7 +107,7 @@ final class ClusterQuorum {
         Readiness.awaitNothing(
                 nodes,
                 () -> {
-                    int active = nodes.view().activeController().orElse(-1);
+                    int active = nodes.viewOfMetadata().activeController().orElse(-1);
                     return active >= 0 && active != controller.id() ? List.of() : List.of("another active controller");
                 },
                 "No other controller took over from controller " + controller.id(),

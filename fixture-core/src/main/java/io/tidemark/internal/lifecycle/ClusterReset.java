@@ -58,7 +58,7 @@ final class ClusterReset {
      */
     void run(Map<Resource, SortedMap<String, String>> firstConfigs) {
         List<Integer> brokerIds = nodes.brokerIds();
-        MetadataReport metadata = nodes.view().metadata();
+        MetadataReport metadata = nodes.viewOfMetadata().metadata();
         if (metadata != null) {
             deleteTopics(metadata);
             restoreConfigs(metadata.configs(), firstConfigs);

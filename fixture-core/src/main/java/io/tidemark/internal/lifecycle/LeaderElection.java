@@ -56,8 +56,8 @@ public final class LeaderElection {
         }
 
         private boolean isInOffice(ClusterView view) {
-            return view.hasLeaderInOffice(state.topic(), state.partition())
-                    && in(view).leader().getAsInt() == brokerId;
+            PartitionState now = in(view);
+            return ClusterView.hasLeaderInOffice(now) && now.leader().getAsInt() == brokerId;
         }
 
         /** Returns the state of the partition in a later view. */
@@ -92,6 +92,14 @@ public final class LeaderElection {
         awaitLeaders(leaders, hasEnded);
     }
 
+    /** Returns a view that has the partitions of these leaders. */
+    public ClusterView viewOf(List<NewLeader> leaders) {
+        return leaders.size() == 1
+                ? nodes.view(
+                        leaders.get(0).state().topic(), leaders.get(0).state().partition())
+                : nodes.view();
+    }
+
     /** Returns the condition that a broker which is up now has ended since. */
     private BooleanSupplier watchEnd(int brokerId) {
         Node broker = nodes.broker(brokerId);
@@ -102,7 +110,7 @@ public final class LeaderElection {
 
     /** Elects a replica that is not in the ISR. Returns the new leader when it acts as such. */
     public synchronized int electUnclean(String topic, int partition) {
-        PartitionState before = nodes.view().partitionOrNull(topic, partition);
+        PartitionState before = nodes.view(topic, partition).partitionOrNull(topic, partition);
         boolean hadNoLeader = before != null && before.leader().isEmpty();
         electNow(
                 UNCLEAN,
@@ -110,10 +118,12 @@ public final class LeaderElection {
                 answer -> hadNoLeader && answer.mayBeRepeated());
         Readiness.awaitNothing(
                 nodes,
-                () -> nodes.view().hasLeaderInOffice(topic, partition) ? List.of() : List.of("it has no leader"),
+                () -> nodes.view(topic, partition).hasLeaderInOffice(topic, partition)
+                        ? List.of()
+                        : List.of("it has no leader"),
                 "No broker took over as leader after an unclean election in " + topic + "-" + partition,
                 nodes.timeoutMs());
-        return nodes.view().partition(topic, partition).leader().orElseThrow();
+        return nodes.view(topic, partition).partition(topic, partition).leader().orElseThrow();
     }
 
     /** Changes the assignments of partitions. On return the controller has accepted them. */
@@ -210,7 +220,7 @@ public final class LeaderElection {
                             .getAsBoolean())) {
                         nodes.requireNoHalt();
                     }
-                    ClusterView view = nodes.view();
+                    ClusterView view = viewOf(leaders);
                     pending.removeIf(leader -> leader.isInOffice(view));
                     return pending.stream()
                             .limit(1)

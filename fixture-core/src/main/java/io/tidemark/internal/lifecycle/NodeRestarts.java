@@ -269,7 +269,7 @@ public final class NodeRestarts {
         if (!downtime.isZero()) {
             Wait.upTo(downtime, "the end of the downtime of " + node)
                     .every(DOWNTIME_CHECK)
-                    .failingOn(nodes::view)
+                    .failingOn(nodes::viewOfMetadata)
                     .until(() -> node.state().isUp());
         }
     }

@@ -54,7 +54,7 @@ final class Recovery {
             node.resume();
         });
         // A write that failed before the heal stops its node one turn of the node's loop later, so wait for two turns.
-        Stream.generate(nodes::view).limit(2).forEach(view -> {});
+        Stream.generate(nodes::viewOfMetadata).limit(2).forEach(view -> {});
         restartNodes();
         boolean mayBeInVain =
                 nodes.all().stream().anyMatch(node -> obstacles.mayPreventRecovery(node.id()) || node.hasFlippedBit());
@@ -162,7 +162,7 @@ final class Recovery {
                 .filter(Node::isJoining)
                 .forEach(node -> missing.add(node + " has not registered since its restart"));
         if (healed.stream().anyMatch(this::isDown)) {
-            missing.add("the nodes are " + nodes.view().states());
+            missing.add("the nodes are " + nodes.viewOfMetadata().states());
         }
         if (missing.isEmpty() && awaitsReplicas) {
             missing.addAll(catchUp.missing(view, state -> isUndisturbed(state, intact)));

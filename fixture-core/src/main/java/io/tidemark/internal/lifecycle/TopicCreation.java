@@ -7,6 +7,7 @@ import io.tidemark.broker.protocol.message.CreateTopicsResponse;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.node.ClusterNodes;
+import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.RepeatedCall.Answer;
 import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.settings.TopicSpec;
@@ -14,7 +15,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -46,7 +46,7 @@ final class TopicCreation {
         if (topics.isEmpty()) {
             return;
         }
-        Set<String> before = nodes.view().allTopics();
+        ClusterView before = nodes.viewOfMetadata();
         List<Integer> running = nodes.runningBrokerIds();
         CreateTopicsRequest request = request(topics, nodes.brokers().size(), running, timeoutMs);
         Answer<CreateTopicsResponse> answer =
@@ -65,7 +65,7 @@ final class TopicCreation {
                     .findFirst()
                     .orElseThrow();
             boolean mayBeOwn = !isShared
-                    && !before.contains(result.name())
+                    && !before.hasTopic(result.name())
                     && answer.isRepetition(result.errorCode(), ErrorCode.TOPIC_ALREADY_EXISTS);
             if (result.errorCode() == ErrorCode.INVALID_REPLICA_ASSIGNMENT.code()
                     && !nodes.runningBrokerIds().containsAll(running)) {
@@ -83,7 +83,7 @@ final class TopicCreation {
     private boolean existsAs(CreateTopicsRequest.CreatableTopic wanted, long timeoutMs) {
         MetadataReport metadata = Wait.upTo(timeoutMs, "the topic " + wanted.name())
                 .failingOn(nodes::requireNoHalt)
-                .until(nodes::view, view -> view.hasTopic(wanted.name()))
+                .until(nodes::viewOfMetadata, view -> view.hasTopic(wanted.name()))
                 .metadata();
         MetadataReport.Topic found = metadata == null ? null : metadata.topic(wanted.name());
         if (metadata == null || found == null) {

@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 public record TransactionCleanup(ClusterNodes nodes) {
     /** Aborts the transaction of one producer epoch. Later transactions with the same id belong to someone else. */
     public void abort(String transactionalId, long producerId, int producerEpoch) {
-        if (!nodes.view().hasTopic(InternalTopics.TRANSACTION_STATE)) {
+        if (!nodes.viewOfMetadata().hasTopic(InternalTopics.TRANSACTION_STATE)) {
             return;
         }
         TransactionRequests requests = new TransactionRequests(nodes);

@@ -1,6 +1,7 @@
 package io.tidemark.internal.nodes.node;
 
 import io.tidemark.broker.config.BrokerConfigs;
+import io.tidemark.broker.faults.control.BrokerCommand.TakeSnapshot;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.text.BooleanSetting;
@@ -59,8 +60,13 @@ public final class Failover {
 
     /** Waits until the nodes have the leader epochs of these states, so that the former leaders accept no more records. */
     public void afterElections(List<PartitionState> elected) {
-        await(elected.size() == 1 ? elected.get(0).name() : "cluster", view -> elected.stream()
-                .allMatch(state -> isKnown(state, view)));
+        Predicate<ClusterView> areKnown = view -> elected.stream().allMatch(state -> isKnown(state, view));
+        if (elected.size() == 1) {
+            PartitionState only = elected.get(0);
+            await(only.name(), new TakeSnapshot(only.topic(), only.partition()), areKnown);
+        } else {
+            await("cluster", new TakeSnapshot(), areKnown);
+        }
     }
 
     /**
@@ -69,7 +75,7 @@ public final class Failover {
      */
     public void beforeHeal() {
         List<PartitionState> elected = new ArrayList<>();
-        await("cluster", view -> {
+        await("cluster", new TakeSnapshot(), view -> {
             if (elected.isEmpty()) {
                 elected.addAll(view.partitions());
             }
@@ -87,7 +93,7 @@ public final class Failover {
 
     private void awaitReplaced(Node ended, boolean isNoticed) {
         BackendNode run = ended.current();
-        await(ended.toString(), view -> {
+        await(ended.toString(), new TakeSnapshot(), view -> {
             if (!run.equals(ended.current())) {
                 // Another thread has restarted it.
                 return true;
@@ -131,12 +137,12 @@ public final class Failover {
     }
 
     /** Throws nothing after a timeout or an interrupt: the fault has happened, and its caller must get to heal it. */
-    private void await(String subject, Predicate<ClusterView> isDone) {
+    private void await(String subject, TakeSnapshot wanted, Predicate<ClusterView> isDone) {
         try {
             boolean isInTime = Wait.upTo(PATIENCE_MS, "the failover of " + subject)
                     .until(() -> {
                         List<Node> informed = informed();
-                        ClusterView view = ClusterView.of(informed, config, 0);
+                        ClusterView view = ClusterView.of(informed, wanted, config, 0);
                         return informed.isEmpty() || (view.snapshots().size() == informed.size() && isDone.test(view));
                     });
             if (!isInTime) {

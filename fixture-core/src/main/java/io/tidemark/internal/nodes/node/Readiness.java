@@ -32,7 +32,8 @@ public final class Readiness {
     /** Waits until the cluster is ready. The exception after a timeout says what is missing. */
     public static void await(
             ClusterNodes nodes, Collection<Integer> brokerIds, Collection<String> topics, long timeoutMs) {
-        awaitNothing(nodes, () -> missing(nodes.view(), brokerIds, topics), "The cluster is not ready", timeoutMs);
+        awaitNothing(
+                nodes, () -> missing(viewOf(nodes, topics), brokerIds, topics), "The cluster is not ready", timeoutMs);
     }
 
     /** Like {@link #await}, but waits for no replica on another broker, or on one that a fault takes away meanwhile. */
@@ -42,10 +43,15 @@ public final class Readiness {
                 nodes,
                 () -> {
                     List<Integer> remaining = nodes.connectivity().remainingOf(brokerIds);
-                    return missing(nodes.view(), remaining, topics, (replica, leader) -> remaining.contains(replica));
+                    return missing(
+                            viewOf(nodes, topics), remaining, topics, (replica, leader) -> remaining.contains(replica));
                 },
                 "The cluster is not ready",
                 timeoutMs);
+    }
+
+    private static ClusterView viewOf(ClusterNodes nodes, Collection<String> topics) {
+        return topics.size() == 1 ? nodes.view(topics.iterator().next(), -1) : nodes.view();
     }
 
     /** Waits until a list is empty or a node has halted. The exception after a timeout shows the list. */
@@ -73,7 +79,7 @@ public final class Readiness {
     public static int awaitController(ClusterNodes nodes, Collection<Integer> controllerIds, long timeoutMs) {
         ClusterView view = Wait.upTo(timeoutMs, "an active controller")
                 .failingOn(nodes::requireNoHalt)
-                .until(nodes::view, seen -> seen.activeController().isPresent());
+                .until(nodes::viewOfMetadata, seen -> seen.activeController().isPresent());
         return view.activeController()
                 .orElseThrow(() ->
                         new ClusterException("None of the controllers " + controllerIds + " is the active one after "
@@ -107,7 +113,7 @@ public final class Readiness {
     }
 
     private static long newestOffset(ClusterNodes nodes) {
-        MetadataReport newest = nodes.view().metadata();
+        MetadataReport newest = nodes.viewOfMetadata().metadata();
         return newest == null ? -1 : newest.lastOffset();
     }
 
@@ -125,7 +131,7 @@ public final class Readiness {
     }
 
     private static List<String> behind(ClusterNodes nodes, long offset, IntPredicate isLeftOut) {
-        return nodes.view().snapshots().values().stream()
+        return nodes.viewOfMetadata().snapshots().values().stream()
                 .filter(node -> node.metadata().lastOffset() < offset && !isLeftOut.test(node.nodeId()))
                 .map(node -> "node " + node.nodeId() + " is at metadata offset "
                         + node.metadata().lastOffset())

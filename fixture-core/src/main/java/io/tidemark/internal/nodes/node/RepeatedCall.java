@@ -87,7 +87,7 @@ public final class RepeatedCall<R extends ApiMessage> {
     private void requireHope() {
         nodes.requireNoHalt();
         // The view also ends the wait if the cluster is closed.
-        boolean isStarting = nodes.view().states().containsValue(NodeState.STARTING);
+        boolean isStarting = nodes.viewOfMetadata().states().containsValue(NodeState.STARTING);
         boolean isLeftDown = !candidates.isEmpty() && candidates.stream().allMatch(Node::isLeftDown);
         if (attempts == 0 && !isStarting && (isLeftDown || restart.hasPassed())) {
             throw unanswered();
@@ -97,6 +97,6 @@ public final class RepeatedCall<R extends ApiMessage> {
     private ClusterException unanswered() {
         return new ClusterException("Could not " + task + ": the node that has to do it is down"
                 + (restart.hasPassed() ? ", and has not come back" : "") + "; restart it. The nodes are "
-                + nodes.view().states());
+                + nodes.viewOfMetadata().states());
     }
 }
