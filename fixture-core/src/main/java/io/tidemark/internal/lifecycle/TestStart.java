@@ -3,12 +3,16 @@ package io.tidemark.internal.lifecycle;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.nodes.control.ClusterControl;
 import io.tidemark.internal.nodes.journal.LogEnds;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Knows which records a cluster had when a test began. Thread-safe. */
 public sealed interface TestStart extends AutoCloseable {
@@ -25,7 +29,7 @@ public sealed interface TestStart extends AutoCloseable {
         try {
             // Only Tidemark's own nodes can advance their clocks, and only they report their replicas.
             if (!control.capabilities().contains(Capability.ADVANCE_CLOCK)) {
-                return new Asked(cluster.view().partitions());
+                return Asked.of(cluster.view().partitions());
             }
             if (!control.runsInThisJvm() || ends.takeEarlyAnswer()) {
                 // A node answers after it has sent its earlier reports.
@@ -38,12 +42,23 @@ public sealed interface TestStart extends AutoCloseable {
     }
 
     /**
-     * Returns the condition that a record of a partition was appended after the test began.
+     * Returns an offset below which a partition has no record that was appended after the test began.
      *
      * @param partition the current state of the partition
      * @throws IllegalStateException if that is not known for this partition
      */
-    Predicate<ReplicaRecord> isLaterIn(PartitionState partition);
+    long firstOffset(PartitionState partition);
+
+    /** Returns the condition that a record of a partition was appended after the test began. Throws like {@link #firstOffset}. */
+    default Predicate<ReplicaRecord> isLaterIn(PartitionState partition) {
+        long firstOffset = firstOffset(partition);
+        return record -> record.offset() >= firstOffset;
+    }
+
+    /** Selects the records that {@link #isLaterIn} accepts. */
+    default RecordScan laterIn(PartitionState partition, RecordScan records) {
+        return records.from(firstOffset(partition));
+    }
 
     /** Throws an exception if the start is not known for any partition. */
     default void requireKnown() {}
@@ -54,9 +69,8 @@ public sealed interface TestStart extends AutoCloseable {
     /** The leaders have reported their log end offsets. */
     record Reported(LogEnds.Mark mark) implements TestStart {
         @Override
-        public Predicate<ReplicaRecord> isLaterIn(PartitionState partition) {
-            long firstOffset = mark.firstOffset(new TopicPartition(partition.topic(), partition.partition()));
-            return record -> record.offset() >= firstOffset;
+        public long firstOffset(PartitionState partition) {
+            return mark.firstOffset(new TopicPartition(partition.topic(), partition.partition()));
         }
 
         @Override
@@ -66,26 +80,61 @@ public sealed interface TestStart extends AutoCloseable {
     }
 
     /** The nodes were asked for the state of all partitions. */
-    record Asked(List<PartitionState> partitions) implements TestStart {
+    record Asked(Map<String, PartitionState> byName) implements TestStart {
+        static Asked of(List<PartitionState> partitions) {
+            Map<String, PartitionState> byName = new HashMap<>();
+            for (PartitionState partition : partitions) {
+                byName.put(partition.name(), partition);
+            }
+            return new Asked(byName);
+        }
+
+        /** After a truncation, a new leader gives new records the offsets of the lost ones. */
+        @Override
+        public long firstOffset(PartitionState partition) {
+            PartitionState then = earlier(partition);
+            long endOffset = then == null ? 0 : endOffsetOf(then);
+            return hasNewLeaderEpoch(partition) ? 0 : endOffset;
+        }
+
         @Override
         public Predicate<ReplicaRecord> isLaterIn(PartitionState partition) {
-            for (PartitionState then : partitions) {
-                if (then.topicId().equals(partition.topicId()) && then.partition() == partition.partition()) {
-                    long firstOffset = then.logEndOffset(then.leader().orElse(-1))
-                            .orElseThrow(() -> new IllegalStateException(then.name() + " had no leader when the test"
-                                    + " began, so its new records cannot be told from its old ones"));
-                    // After a truncation, a new leader gives new records the offsets of the lost ones.
-                    return record -> record.offset() >= firstOffset || record.leaderEpoch() > then.leaderEpoch();
-                }
+            PartitionState then = earlier(partition);
+            if (then == null) {
+                return record -> true;
             }
-            return record -> true;
+            long endOffset = endOffsetOf(then);
+            return record -> record.offset() >= endOffset || record.leaderEpoch() > then.leaderEpoch();
+        }
+
+        @Override
+        public RecordScan laterIn(PartitionState partition, RecordScan records) {
+            return hasNewLeaderEpoch(partition)
+                    ? records.where(isLaterIn(partition))
+                    : records.from(firstOffset(partition));
+        }
+
+        private boolean hasNewLeaderEpoch(PartitionState partition) {
+            PartitionState then = earlier(partition);
+            return then != null && partition.leaderEpoch() != then.leaderEpoch();
+        }
+
+        private @Nullable PartitionState earlier(PartitionState partition) {
+            PartitionState then = byName.get(partition.name());
+            return then != null && then.topicId().equals(partition.topicId()) ? then : null;
+        }
+
+        private static long endOffsetOf(PartitionState then) {
+            return then.logEndOffset(then.leader().orElse(-1))
+                    .orElseThrow(() -> new IllegalStateException(then.name() + " had no leader when the test"
+                            + " began, so its new records cannot be told from its old ones"));
         }
     }
 
     /** Asking a cluster that others use for all its partitions before each test would disturb it, and take too long. */
     record Unsupported(String backend) implements TestStart {
         @Override
-        public Predicate<ReplicaRecord> isLaterIn(PartitionState partition) {
+        public long firstOffset(PartitionState partition) {
             throw refusal();
         }
 
@@ -106,7 +155,7 @@ public sealed interface TestStart extends AutoCloseable {
     /** The nodes could not be asked. */
     record Failed(RuntimeException cause) implements TestStart {
         @Override
-        public Predicate<ReplicaRecord> isLaterIn(PartitionState partition) {
+        public long firstOffset(PartitionState partition) {
             throw failure();
         }
 
