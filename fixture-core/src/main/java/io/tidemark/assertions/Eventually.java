@@ -15,33 +15,40 @@ final class Eventually implements Patience {
 
     private final Duration timeout;
     private final Duration pollInterval;
+    private final boolean rests;
 
     /** The part of the timeout that earlier steps of the same assertion have used. */
     private final Duration used;
 
     Eventually(Duration timeout) {
-        this(timeout, POLL_INTERVAL, Duration.ZERO);
+        this(timeout, POLL_INTERVAL, false, Duration.ZERO);
     }
 
-    private Eventually(Duration timeout, Duration pollInterval, Duration used) {
+    private Eventually(Duration timeout, Duration pollInterval, boolean rests, Duration used) {
         this.timeout = timeout;
         this.pollInterval = pollInterval;
+        this.rests = rests;
         this.used = used;
     }
 
     @Override
     public Eventually every(Duration interval) {
-        return new Eventually(timeout, interval, used);
+        return new Eventually(timeout, interval, rests, used);
+    }
+
+    @Override
+    public Eventually resting() {
+        return new Eventually(timeout, pollInterval, true, used);
     }
 
     /** Returns what is left of this wait after a time. */
     Eventually after(Duration passed) {
-        return new Eventually(timeout, pollInterval, used.plus(passed));
+        return new Eventually(timeout, pollInterval, rests, used.plus(passed));
     }
 
     /** Returns a wait that goes on for this time, whatever is left of the timeout. */
     Eventually goingOnFor(Duration more) {
-        return new Eventually(used.plus(more), pollInterval, used);
+        return new Eventually(used.plus(more), pollInterval, rests, used);
     }
 
     Duration left() {
@@ -53,6 +60,7 @@ final class Eventually implements Patience {
         AtomicReference<S> seen = new AtomicReference<>();
         Look<S> look = Wait.upTo(left(), expectation.what() + " of " + subject.name())
                 .every(pollInterval)
+                .resting(rests)
                 .failingOn(() -> subject.cluster().requireNoHalt())
                 .until(
                         () -> {

@@ -18,17 +18,23 @@ import org.jspecify.annotations.Nullable;
  * between its looks, as far as the logs of the cluster have them.
  *
  * @param maxUnknown how long one look waits for a state that cannot be seen
+ * @param rests true after {@link #resting()}
  */
-record Throughout(Duration time, Duration pollInterval, Duration maxUnknown) implements Patience {
+record Throughout(Duration time, Duration pollInterval, Duration maxUnknown, boolean rests) implements Patience {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
     Throughout(Duration time) {
-        this(time, POLL_INTERVAL, WaitingAssert.PATIENCE);
+        this(time, POLL_INTERVAL, WaitingAssert.PATIENCE, false);
     }
 
     @Override
     public Throughout every(Duration interval) {
-        return new Throughout(time, interval, maxUnknown);
+        return new Throughout(time, interval, maxUnknown, rests);
+    }
+
+    @Override
+    public Throughout resting() {
+        return new Throughout(time, pollInterval, maxUnknown, true);
     }
 
     @Override
@@ -47,6 +53,7 @@ record Throughout(Duration time, Duration pollInterval, Duration maxUnknown) imp
         if (first.verdict() instanceof Met) {
             last = Wait.upTo(time, expectation.what() + " of " + subject.name())
                     .every(pollInterval)
+                    .resting(rests)
                     .failingOn(() -> subject.cluster().requireNoHalt())
                     .until(look, seen -> !(seen.verdict() instanceof Met));
         }

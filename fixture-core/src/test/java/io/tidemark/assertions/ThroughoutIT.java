@@ -305,6 +305,11 @@ class ThroughoutIT {
     private static Patience changing(Duration time, Runnable change) {
         return new Patience() {
             @Override
+            public Patience resting() {
+                return this;
+            }
+
+            @Override
             public Patience every(Duration interval) {
                 return this;
             }

@@ -113,7 +113,7 @@ class UnknownStateIT {
         AtomicInteger runs = new AtomicInteger();
 
         assertThatThrownBy(() -> assertThat(billing)
-                        .waiting(new Throughout(SHORT, SHORT, SHORT))
+                        .waiting(new Throughout(SHORT, SHORT, SHORT, false))
                         .hasLag(1))
                 .hasMessageContaining("unknown");
         assertThat(cluster).throughout(SHORT).satisfies(same -> {

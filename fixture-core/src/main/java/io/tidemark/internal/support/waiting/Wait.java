@@ -33,19 +33,22 @@ public final class Wait {
     private final String awaited;
     private final long intervalNanos;
     private final boolean backsOff;
+    private final boolean rests;
     private final Runnable check;
 
-    private Wait(Duration timeout, String awaited, long intervalNanos, boolean backsOff, Runnable check) {
+    private Wait(
+            Duration timeout, String awaited, long intervalNanos, boolean backsOff, boolean rests, Runnable check) {
         this.timeout = timeout;
         this.awaited = awaited;
         this.intervalNanos = intervalNanos;
         this.backsOff = backsOff;
+        this.rests = rests;
         this.check = check;
     }
 
     /** @param awaited completes "Interrupted while waiting for" */
     public static Wait upTo(Duration timeout, String awaited) {
-        return new Wait(timeout, awaited, POLL_NANOS, false, () -> {});
+        return new Wait(timeout, awaited, POLL_NANOS, false, false, () -> {});
     }
 
     public static Wait upTo(long timeoutMs, String awaited) {
@@ -59,17 +62,25 @@ public final class Wait {
 
     /** Sets the pause between two checks, by default half a millisecond. */
     public Wait every(Duration interval) {
-        return new Wait(timeout, awaited, interval.toNanos(), false, check);
+        return new Wait(timeout, awaited, interval.toNanos(), false, rests, check);
     }
 
     /** Sets a pause that grows by a hundredth of the time waited so far, so that long waits cost little. */
     public Wait backingOff(Duration first) {
-        return new Wait(timeout, awaited, first.toNanos(), true, check);
+        return new Wait(timeout, awaited, first.toNanos(), true, rests, check);
+    }
+
+    /**
+     * Makes each pause at least as long as the shorter of the last two checks, so that costly checks use at most half of a core. A
+     * single slow check, such as the first, has no effect.
+     */
+    public Wait resting(boolean isResting) {
+        return new Wait(timeout, awaited, intervalNanos, backsOff, isResting, check);
     }
 
     /** Sets a check that throws if the wait is in vain, such as that for halted nodes. It runs before each pause. */
     public Wait failingOn(Runnable newCheck) {
-        return new Wait(timeout, awaited, intervalNanos, backsOff, newCheck);
+        return new Wait(timeout, awaited, intervalNanos, backsOff, rests, newCheck);
     }
 
     /** Returns true when the condition holds, or false when the time is up. */
@@ -123,8 +134,11 @@ public final class Wait {
     private <T> T poll(Supplier<T> look, Predicate<? super T> isAccepted, long pauseNanos, Pause pause)
             throws InterruptedException {
         Deadline deadline = Deadline.after(timeout);
+        long lastLookNanos = 0;
         while (true) {
+            long startNanos = System.nanoTime();
             T value = look.get();
+            long lookNanos = System.nanoTime() - startNanos;
             if (isAccepted.test(value)) {
                 return value;
             }
@@ -132,8 +146,10 @@ public final class Wait {
             if (deadline.hasPassed()) {
                 return value;
             }
-            long plannedNanos = deadline.limit(
-                    pauseNanos + (backsOff ? Math.min(MOST_BACKOFF_NANOS, deadline.passedNanos() / 100) : 0));
+            long plannedNanos = deadline.limit(Math.max(
+                    pauseNanos + (backsOff ? Math.min(MOST_BACKOFF_NANOS, deadline.passedNanos() / 100) : 0),
+                    rests ? Math.min(lookNanos, lastLookNanos) : 0));
+            lastLookNanos = lookNanos;
             pause.take(plannedNanos);
             deadline.afterPause(plannedNanos);
         }

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.errors.ClusterException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,6 +45,25 @@ class WaitTest {
     void slowLooksCount() {
         assertThat(hasPassedAfter(5_000)).isFalse();
         assertThat(hasPassedAfter(5_000)).isTrue();
+    }
+
+    @Test
+    void restingWaitPausesAsLongAsItsLooksTake() {
+        long lookNanos = 5_000_000;
+        List<Long> starts = new ArrayList<>();
+
+        Wait.withoutLimit("twelve looks").resting(true).until(() -> {
+            long startNanos = System.nanoTime();
+            starts.add(startNanos);
+            while (System.nanoTime() - startNanos < lookNanos) {
+                Thread.onSpinWait();
+            }
+            return starts.size() == 12;
+        });
+
+        // A parked thread may wake early.
+        assertThat(IntStream.range(2, 12).filter(look -> starts.get(look) - starts.get(look - 1) >= 2 * lookNanos))
+                .hasSizeGreaterThan(7);
     }
 
     @Test
