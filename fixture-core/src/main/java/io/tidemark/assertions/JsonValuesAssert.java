@@ -78,8 +78,9 @@ public final class JsonValuesAssert {
         List<JsonValue> expected = atLeastOne(json);
         JsonIndex index = new JsonIndex(expected, matching);
         return verify("with each of " + Difference.shown(expected), false, records -> {
-            List<JsonValue> missing = index.missingIn(
-                    records.stream().map(JsonValuesAssert::valueOf).toList());
+            JsonIndex.Search search = index.search();
+            records.forEach(record -> search.add(valueOf(record)));
+            List<JsonValue> missing = search.missing();
             return missOf(records, missing, List.of(), () -> explained(missing, records));
         });
     }

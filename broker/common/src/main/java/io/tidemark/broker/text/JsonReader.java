@@ -21,7 +21,8 @@ public final class JsonReader {
     /** The limit protects the stack. */
     private static final int MAX_DEPTH = 200;
 
-    private static final Pattern LITERAL = Pattern.compile("true|false|null|-?(\\d++)(?:\\.\\d++)?(?:[eE][+-]?\\d++)?");
+    /** Up to this number of fields, comparing the names is faster than a set of them. */
+    private static final int MAX_COMPARED_NAMES = 12;
 
     private static final Pattern COMMENT = Pattern.compile("//[^\\r\\n]*+|/\\*.*?\\*/", Pattern.DOTALL);
 
@@ -109,12 +110,13 @@ public final class JsonReader {
     private JsonObject restOfObject(int depth) throws ParseException {
         List<Map.Entry<String, JsonValue>> fields = new ArrayList<>();
         Set<String> names = new HashSet<>();
+        boolean mayRepeat = accepted.contains(Leniency.REPEATED_FIELDS);
         if (!takes('}')) {
             do {
                 expect(takes('"'), "the name of a field in double quotes");
                 String name = restOfString();
                 onToken.accept(depth + 1);
-                if (!accepted.contains(Leniency.REPEATED_FIELDS) && !names.add(name)) {
+                if (!mayRepeat && isRepeated(name, fields, names)) {
                     throw new ParseException("the field " + new JsonString(name) + " occurs twice", position);
                 }
                 expect(takes(':'), "a colon");
@@ -123,6 +125,16 @@ public final class JsonReader {
             expect(takes('}'), "a comma or }");
         }
         return new JsonObject(List.copyOf(fields));
+    }
+
+    /** @param names takes the names of the later fields of a large object */
+    private static boolean isRepeated(String name, List<Map.Entry<String, JsonValue>> fields, Set<String> names) {
+        for (int index = 0; index < Math.min(fields.size(), MAX_COMPARED_NAMES); index++) {
+            if (fields.get(index).getKey().equals(name)) {
+                return true;
+            }
+        }
+        return fields.size() >= MAX_COMPARED_NAMES && !names.add(name);
     }
 
     private JsonArray restOfArray(int depth) throws ParseException {
@@ -137,21 +149,53 @@ public final class JsonReader {
     }
 
     private JsonLiteral literal() throws ParseException {
-        Matcher literal = LITERAL.matcher(text).region(position, text.length());
-        expect(literal.lookingAt(), "a value");
-        String digits = literal.group(1);
+        int digits = isAt(position, '-') ? position + 1 : position;
+        int end = endOfDigits(digits);
+        if (end == digits) {
+            String word = isAt(position, 't') ? "true" : isAt(position, 'f') ? "false" : "null";
+            expect(text.startsWith(word, position), "a value");
+            position += word.length();
+            return new JsonLiteral(word);
+        }
         expect(
-                digits == null
-                        || digits.length() == 1
-                        || digits.charAt(0) != '0'
-                        || accepted.contains(Leniency.LOOSE_VALUES),
+                end == digits + 1 || !isAt(digits, '0') || accepted.contains(Leniency.LOOSE_VALUES),
                 "a number without a leading zero");
-        position = literal.end();
-        return new JsonLiteral(literal.group());
+        if (isAt(end, '.')) {
+            end = extended(end, end + 1);
+        }
+        if (isAt(end, 'e') || isAt(end, 'E')) {
+            end = extended(end, isAt(end + 1, '+') || isAt(end + 1, '-') ? end + 2 : end + 1);
+        }
+        JsonLiteral number = new JsonLiteral(text.substring(position, end));
+        position = end;
+        return number;
+    }
+
+    /** Returns the end of a number's fraction or exponent, or the former end if that part has no digit. */
+    private int extended(int end, int digits) {
+        int further = endOfDigits(digits);
+        return further == digits ? end : further;
+    }
+
+    private int endOfDigits(int start) {
+        int end = start;
+        while (end < text.length() && text.charAt(end) >= '0' && text.charAt(end) <= '9') {
+            end++;
+        }
+        return end;
+    }
+
+    private boolean isAt(int index, char sign) {
+        return index < text.length() && text.charAt(index) == sign;
     }
 
     private String restOfString() throws ParseException {
-        StringBuilder value = new StringBuilder();
+        int start = position;
+        position = endOfPlainText(start);
+        if (isAt(position, '"')) {
+            return text.substring(start, position++);
+        }
+        StringBuilder value = new StringBuilder().append(text, start, position);
         for (char sign = next(); sign != '"'; sign = next()) {
             expect(
                     sign >= ' ' || accepted.contains(Leniency.LOOSE_VALUES),
@@ -159,6 +203,17 @@ public final class JsonReader {
             value.append(sign == '\\' ? escaped() : sign);
         }
         return value.toString();
+    }
+
+    /** Returns the index of the next quote, escape or control character. */
+    private int endOfPlainText(int start) {
+        for (int index = start; index < text.length(); index++) {
+            char sign = text.charAt(index);
+            if (sign == '"' || sign == '\\' || sign < ' ') {
+                return index;
+            }
+        }
+        return text.length();
     }
 
     private char escaped() throws ParseException {
@@ -184,21 +239,23 @@ public final class JsonReader {
 
     private boolean takes(char sign) {
         skipSpace();
-        boolean isNext = position < text.length() && text.charAt(position) == sign;
+        boolean isNext = isAt(position, sign);
         position += isNext ? 1 : 0;
         return isNext;
     }
 
     private void skipSpace() {
         do {
-            while (position < text.length() && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
+            while (position < text.length()
+                    && text.charAt(position) <= ' '
+                    && " \t\r\n".indexOf(text.charAt(position)) >= 0) {
                 position++;
             }
         } while (takesComment());
     }
 
     private boolean takesComment() {
-        if (!text.startsWith("/", position) || !accepted.contains(Leniency.COMMENTS)) {
+        if (!isAt(position, '/') || !accepted.contains(Leniency.COMMENTS)) {
             return false;
         }
         Matcher comment = COMMENT.matcher(text).region(position, text.length());

@@ -117,11 +117,12 @@ public sealed interface JsonValue {
         public static final JsonObject EMPTY = new JsonObject(List.of());
 
         private final List<Map.Entry<String, JsonValue>> fields;
-        private final Map<String, JsonValue> byName = new LinkedHashMap<>();
+
+        /** Is made at the first search, because most objects are only iterated. */
+        private volatile @Nullable Map<String, JsonValue> index;
 
         public JsonObject(List<Map.Entry<String, JsonValue>> fields) {
             this.fields = fields;
-            fields.forEach(field -> byName.put(field.getKey(), field.getValue()));
         }
 
         /** Returns all fields, also repeated ones. */
@@ -131,7 +132,20 @@ public sealed interface JsonValue {
 
         /** Returns a new map of the fields, in their order. */
         public Map<String, JsonValue> byName() {
-            return new LinkedHashMap<>(byName);
+            Map<String, JsonValue> byName = new LinkedHashMap<>();
+            for (Map.Entry<String, JsonValue> field : fields) {
+                byName.put(field.getKey(), field.getValue());
+            }
+            return byName;
+        }
+
+        private Map<String, JsonValue> index() {
+            Map<String, JsonValue> known = index;
+            if (known == null) {
+                known = byName();
+                index = known;
+            }
+            return known;
         }
 
         /** Returns a copy in which a field is replaced, or added at the end. {@link JsonValue#of} converts the value. */
@@ -148,27 +162,27 @@ public sealed interface JsonValue {
 
         @Override
         public JsonValue path(String name) {
-            return byName.getOrDefault(name, JsonMissing.VALUE);
+            return index().getOrDefault(name, JsonMissing.VALUE);
         }
 
         @Override
         public List<JsonValue> elements() {
-            return List.copyOf(byName.values());
+            return List.copyOf(index().values());
         }
 
         @Override
         public int size() {
-            return byName.size();
+            return index().size();
         }
 
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof JsonObject object && byName.equals(object.byName);
+            return other instanceof JsonObject object && index().equals(object.index());
         }
 
         @Override
         public int hashCode() {
-            return byName.hashCode();
+            return index().hashCode();
         }
 
         @Override

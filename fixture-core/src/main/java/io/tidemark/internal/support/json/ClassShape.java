@@ -5,6 +5,7 @@ import io.tidemark.broker.text.JsonValue.JsonArray;
 import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.broker.text.JsonValue.JsonString;
 import io.tidemark.internal.support.json.JacksonObject.Refusal;
+import io.tidemark.internal.support.json.UserJackson.RoundTrip;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,17 +44,21 @@ final class ClassShape {
      */
     record Property(List<String> names, boolean isCreated, ClassShape shape) {}
 
+    private static final int MAX_VERDICTS = 1_000;
+
     private final UserJackson mapper;
     private final Class<?> raw;
     private final Kind kind;
     private final @Nullable JacksonObject type;
     private final @Nullable JacksonObject deserializer;
     private final Map<String, ClassShape> subtypes = new HashMap<>();
+    private final Map<String, Boolean> verdicts = new HashMap<>();
     private @Nullable JacksonObject typeDeserializer;
     private @Nullable ClassShape element;
     private @Nullable List<Property> properties;
+    private Map<String, Property> byName = new HashMap<>();
     private @Nullable ClassShape ofAnySetter;
-    private boolean ignoresCase;
+    private @Nullable Boolean isWrittenAsObject;
     private boolean hasFormat;
 
     private ClassShape(UserJackson mapper, Kind kind, @Nullable JacksonObject type, @Nullable JacksonObject reader) {
@@ -103,7 +109,8 @@ final class ClassShape {
             JacksonObject creators = reader.call("getValueInstantiator");
             return creators.find("getDelegateType", context.call("getConfig"))
                     .or(() -> creators.find("getArrayDelegateType", context.call("getConfig")))
-                    .filter(delegate -> !creators.test("canCreateFromLong") && !delegate.equals(type))
+                    .filter(delegate -> !creators.test("canCreateFromLong")
+                            && !delegate.value().equals(type.value()))
                     .map(delegate -> of(mapper, delegate, Optional.empty(), Optional.empty()))
                     .orElseGet(() -> new ClassShape(mapper, Kind.BEAN, type, reader));
         }
@@ -162,9 +169,12 @@ final class ClassShape {
     }
 
     boolean isWrittenAsObject() {
-        return kind == Kind.BEAN
-                && declarationsOf(raw)
-                        .noneMatch(place -> isMarked(place, "JsonValue") || isMarked(place, "JsonSerialize"));
+        if (isWrittenAsObject == null) {
+            isWrittenAsObject = kind == Kind.BEAN
+                    && declarationsOf(raw)
+                            .noneMatch(place -> isMarked(place, "JsonValue") || isMarked(place, "JsonSerialize"));
+        }
+        return isWrittenAsObject;
     }
 
     /** A deserializer does not show its {@code @JsonAnySetter}. One that converts its values itself could want any form. */
@@ -220,10 +230,16 @@ final class ClassShape {
     }
 
     Optional<Property> property(String name) {
-        return properties().stream()
-                .filter(property ->
-                        property.names().stream().anyMatch(ignoresCase ? name::equalsIgnoreCase : name::equals))
-                .findFirst();
+        return properties().isEmpty() ? Optional.empty() : Optional.ofNullable(byName.get(name));
+    }
+
+    private void add(Property property) {
+        properties().add(property);
+        index(property);
+    }
+
+    private void index(Property property) {
+        property.names().forEach(name -> byName.putIfAbsent(name, property));
     }
 
     /** Returns the shape of a field of an object. */
@@ -244,11 +260,14 @@ final class ClassShape {
                         .filter(property -> !property.test("isIgnorable"))
                         .map(property -> propertyOf(property, config))
                         .filter(property -> property(property.names().get(0)).isEmpty())
-                        .forEachOrdered(found::add);
-                ignoresCase = deserializer.has("isCaseInsensitive") && deserializer.test("isCaseInsensitive");
+                        .forEachOrdered(this::add);
+                if (deserializer.has("isCaseInsensitive") && deserializer.test("isCaseInsensitive")) {
+                    byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+                    found.forEach(this::index);
+                }
                 Stream.<Class<?>>iterate(raw, Objects::nonNull, Class::getSuperclass)
                         .flatMap(owner -> Stream.of(owner.getDeclaredFields()))
-                        .forEach(field -> addUnwrapped(field, found));
+                        .forEach(this::addUnwrapped);
             }
         }
         return properties;
@@ -268,13 +287,13 @@ final class ClassShape {
     }
 
     /** A deserializer does not list the properties that {@code @JsonUnwrapped} gives it. */
-    private void addUnwrapped(Field field, List<Property> found) {
+    private void addUnwrapped(Field field) {
         for (Annotation annotation : field.getAnnotations()) {
             JacksonObject unwrapped = new JacksonObject(annotation);
             if (unwrapped.is("JsonUnwrapped") && unwrapped.test("enabled") && field.getType() != raw) {
                 for (Property inner : of(mapper, field.getType()).properties()) {
                     String name = unwrapped.text("prefix") + inner.names().get(0) + unwrapped.text("suffix");
-                    found.add(new Property(List.of(name), inner.isCreated(), inner.shape()));
+                    add(new Property(List.of(name), inner.isCreated(), inner.shape()));
                 }
             }
         }
@@ -294,10 +313,10 @@ final class ClassShape {
         String name = ids.text("getPropertyName");
         JsonValue form = value instanceof JsonValue.JsonEither either ? either.meant() : value;
         JsonValue holder = inclusion.equals("EXTERNAL_PROPERTY") ? owner : form;
-        if (holder instanceof JsonObject object && object.byName().get(name) instanceof JsonString id) {
+        if (holder instanceof JsonObject object && object.path(name) instanceof JsonString id) {
             return subtype(ids, id.text(), "property", inner -> {
                 if (inner.kind == Kind.BEAN && inner.property(name).isEmpty()) {
-                    inner.properties().add(new Property(List.of(name), false, inner.element()));
+                    inner.add(new Property(List.of(name), false, inner.element()));
                 }
                 return inner;
             });
@@ -328,6 +347,42 @@ final class ClassShape {
                 return this;
             }
         });
+    }
+
+    /** Returns true if the mapper reads a single value as the class of this shape, and writes the result as the same JSON. */
+    boolean writesBack(JsonValue value) {
+        String form = formOf(value);
+        Boolean known = form == null ? null : verdicts.get(form);
+        if (known != null) {
+            return known;
+        }
+        boolean isWrittenBack =
+                roundTrip(value).filter(RoundTrip::isWrittenBack).isPresent();
+        if (form != null && verdicts.size() < MAX_VERDICTS) {
+            verdicts.put(form, isWrittenBack);
+        }
+        return isWrittenBack;
+    }
+
+    /**
+     * Names the values that a mapper treats alike, so that it is asked once for all of them: any text for a {@code String}, and whole
+     * numbers that are too small to overflow or to be quoted for JavaScript. Returns null for a value that is unlikely to recur.
+     */
+    private @Nullable String formOf(JsonValue value) {
+        if (value instanceof JsonString) {
+            return kind == Kind.PLAIN && raw == String.class ? "text" : null;
+        }
+        String text = value.text();
+        int maxDigits = raw == int.class || raw == Integer.class ? 9 : raw == long.class || raw == Long.class ? 15 : 0;
+        boolean isSmall = kind == Kind.PLAIN && text.length() <= maxDigits && text.charAt(0) != '0';
+        for (int index = 0; isSmall && index < text.length(); index++) {
+            isSmall = Character.isDigit(text.charAt(index));
+        }
+        return isSmall ? "small number" : text;
+    }
+
+    Optional<RoundTrip> roundTrip(JsonValue value) {
+        return mapper.roundTrip(raw, value.toString());
     }
 
     /** Returns the shape of a map or a list that has this value. */

@@ -4,16 +4,28 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** An object of the user's Jackson, whose public methods are called by name. Versions 2 and 3 have them in different packages. */
-record JacksonObject(Object value) {
+/**
+ * An object of the user's Jackson, whose public methods are called by name. Versions 2 and 3 have them in different packages.
+ * Not thread-safe.
+ *
+ * @param methods those that were found, by class, name and classes of the arguments. The results of calls share them, because the
+ *     search for a method takes much longer than its call.
+ */
+record JacksonObject(Object value, Map<List<Object>, Optional<Method>> methods) {
+    JacksonObject(Object value) {
+        this(value, new HashMap<>());
+    }
+
     /** What a method of Jackson has thrown. */
     static final class Refusal extends RuntimeException {
         private static final long serialVersionUID = 1L;
@@ -55,7 +67,7 @@ record JacksonObject(Object value) {
         Object found = call(name, arguments).value;
         List<JacksonObject> all = new ArrayList<>();
         (found instanceof Iterable<?> some ? some.iterator() : (Iterator<?>) found)
-                .forEachRemaining(one -> all.add(new JacksonObject(one)));
+                .forEachRemaining(one -> all.add(new JacksonObject(one, methods)));
         return all;
     }
 
@@ -77,7 +89,7 @@ record JacksonObject(Object value) {
             return Optional.ofNullable(method(name, plain)
                             .orElseThrow(NoSuchMethodException::new)
                             .invoke(value, plain))
-                    .map(JacksonObject::new);
+                    .map(result -> new JacksonObject(result, methods));
         } catch (InvocationTargetException e) {
             throw new Refusal(e.getCause());
         } catch (ReflectiveOperationException e) {
@@ -89,6 +101,14 @@ record JacksonObject(Object value) {
     }
 
     private Optional<Method> method(String name, @Nullable Object... arguments) {
+        List<Object> call = new ArrayList<>(List.of(value.getClass(), name));
+        for (Object argument : arguments) {
+            call.add(argument == null ? Void.class : argument.getClass());
+        }
+        return methods.computeIfAbsent(call, first -> search(name, arguments));
+    }
+
+    private Optional<Method> search(String name, @Nullable Object... arguments) {
         return classes()
                 .filter(type -> Modifier.isPublic(type.getModifiers()) && isOfJackson(type))
                 .flatMap(type -> Stream.of(type.getMethods()))

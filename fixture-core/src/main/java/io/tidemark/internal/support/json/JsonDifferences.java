@@ -9,11 +9,11 @@ import io.tidemark.broker.text.JsonValue.JsonString;
 import io.tidemark.internal.support.html.Html;
 import java.text.ParseException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Explains where JSON differs from the expected JSON, and how near to it it is. */
@@ -32,7 +32,10 @@ public final class JsonDifferences {
 
     private final JsonMatching matching;
     private final BinaryOperator<String> hiding;
-    private final List<String> lines = new ArrayList<>();
+
+    /** The texts are made on demand, because a search for the nearest value needs only their number. */
+    private final List<Supplier<String>> lines = new ArrayList<>();
+
     private int matchCount;
     private int leadingMatchCount;
 
@@ -45,16 +48,16 @@ public final class JsonDifferences {
     public static JsonDifferences between(
             JsonValue expected, JsonValue actual, JsonMatching matching, BinaryOperator<String> hiding) {
         JsonDifferences differences = new JsonDifferences(matching, hiding);
-        differences.compare("$", expected, actual);
+        differences.compare(() -> "$", expected, actual);
         return differences;
     }
 
     /** Returns a line for each difference, such as {@code $.items[0].count: expected 2 but was 3}; none for a match. */
     public List<String> lines() {
-        return Collections.unmodifiableList(lines);
+        return lines.stream().map(Supplier::get).toList();
     }
 
-    private void compare(String path, JsonValue expected, JsonValue actual) {
+    private void compare(Supplier<String> path, JsonValue expected, JsonValue actual) {
         if (actual instanceof JsonEither either) {
             boolean isLikeStored = matching.matches(expected, either.stored())
                     || (expected.getClass().isInstance(either.stored())
@@ -68,7 +71,7 @@ public final class JsonDifferences {
             matchCount++;
             leadingMatchCount += lines.isEmpty() ? 1 : 0;
         } else {
-            lines.add(path + ": expected " + shown(path, expected) + " but was " + shown(path, actual)
+            lines.add(() -> path.get() + ": expected " + shown(path, expected) + " but was " + shown(path, actual)
                     + (expected instanceof JsonObject && holdsObject(actual)
                             ? ", which is a string that contains JSON: the object was serialized twice"
                             : ""));
@@ -83,7 +86,7 @@ public final class JsonDifferences {
         }
     }
 
-    private void compareFields(String path, JsonObject expected, JsonObject actual) {
+    private void compareFields(Supplier<String> path, JsonObject expected, JsonObject actual) {
         Map<String, JsonValue> rest = actual.byName();
         for (Map.Entry<String, JsonValue> field : expected.fields()) {
             JsonValue value = rest.remove(field.getKey());
@@ -98,7 +101,7 @@ public final class JsonDifferences {
         }
     }
 
-    private void compareElements(String path, List<JsonValue> expected, List<JsonValue> actual) {
+    private void compareElements(Supplier<String> path, List<JsonValue> expected, List<JsonValue> actual) {
         List<JsonValue> wanted = expected;
         List<JsonValue> found = actual;
         if (matching.ignoresArrayOrder()) {
@@ -108,7 +111,7 @@ public final class JsonDifferences {
             matchCount += expected.size() - wanted.size();
         }
         for (int index = 0; index < Math.max(wanted.size(), found.size()); index++) {
-            String place = path + "[" + (matching.ignoresArrayOrder() ? "*" : index) + "]";
+            Supplier<String> place = element(path, index);
             if (index >= found.size()) {
                 missing(place, wanted.get(index));
             } else if (index >= wanted.size()) {
@@ -119,19 +122,23 @@ public final class JsonDifferences {
         }
     }
 
-    private void missing(String path, JsonValue expected) {
-        lines.add(path + ": expected " + shown(path, expected) + " but it is missing");
+    private void missing(Supplier<String> path, JsonValue expected) {
+        lines.add(() -> path.get() + ": expected " + shown(path, expected) + " but it is missing");
     }
 
-    private void unexpected(String path, JsonValue actual) {
-        lines.add(path + ": not expected, but was " + shown(path, actual));
+    private void unexpected(Supplier<String> path, JsonValue actual) {
+        lines.add(() -> path.get() + ": not expected, but was " + shown(path, actual));
     }
 
-    private static String child(String path, String name) {
-        return PLAIN_NAME.matcher(name).matches() ? path + "." + name : path + "[" + new JsonString(name) + "]";
+    private Supplier<String> element(Supplier<String> path, int index) {
+        return () -> path.get() + "[" + (matching.ignoresArrayOrder() ? "*" : index) + "]";
     }
 
-    private String shown(String path, JsonValue value) {
-        return hiding.apply(path, Html.shortened(value.toString(), MAX_VALUE_CHARS));
+    private static Supplier<String> child(Supplier<String> path, String name) {
+        return () -> path.get() + (PLAIN_NAME.matcher(name).matches() ? "." + name : "[" + new JsonString(name) + "]");
+    }
+
+    private String shown(Supplier<String> path, JsonValue value) {
+        return hiding.apply(path.get(), Html.shortened(value.toString(), MAX_VALUE_CHARS));
     }
 }

@@ -8,11 +8,13 @@ import io.tidemark.broker.text.JsonValue.JsonObject;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,12 +35,13 @@ public final class JsonIndex {
     private final List<JsonValue> expected;
     private final List<Node> ends;
     private final Set<Node> distinctEnds;
+    private final Set<String> fieldNames = new HashSet<>();
     private int nodeCount;
     private long stepCount;
 
     private static final class Node {
         final int number;
-        final Map<Step, Node> next = new HashMap<>();
+        Map<Step, Node> next = Map.of();
         boolean isEnd;
 
         /** The elements of the array that ends here. */
@@ -46,6 +49,16 @@ public final class JsonIndex {
 
         Node(int number) {
             this.number = number;
+        }
+
+        /** Most nodes have one successor or none, and a hash map for each would take most of the memory. */
+        void link(Step step, Node successor) {
+            if (next.isEmpty()) {
+                next = Map.of(step, successor);
+            } else {
+                next = next.size() == 1 ? new HashMap<>(next) : next;
+                next.put(step, successor);
+            }
         }
     }
 
@@ -63,17 +76,90 @@ public final class JsonIndex {
 
     /** Returns true if the value matches at least one expected value. */
     public boolean hasMatchFor(JsonValue actual) {
-        return matchesOf(actual).stream().anyMatch(distinctEnds::contains);
+        return !Collections.disjoint(distinctEnds, matchesOf(actual));
     }
 
-    /** Returns the expected values that none of these matches. */
-    public List<JsonValue> missingIn(List<JsonValue> actual) {
-        Set<Node> found = new HashSet<>();
-        actual.forEach(value -> found.addAll(matchesOf(value)));
-        return IntStream.range(0, ends.size())
-                .filter(index -> !found.contains(ends.get(index)))
-                .mapToObj(expected::get)
-                .toList();
+    /** Begins a search for the expected values. */
+    public Search search() {
+        return new Search();
+    }
+
+    /** Looks for the expected values among actual ones, of which it keeps none. */
+    public final class Search {
+        private final Set<Node> lacking = new HashSet<>(distinctEnds);
+
+        private Search() {}
+
+        public void add(JsonValue actual) {
+            if (!lacking.isEmpty()) {
+                matchesOf(actual).forEach(lacking::remove);
+            }
+        }
+
+        /** Returns the expected values that no actual one has matched. */
+        public List<JsonValue> missing() {
+            return IntStream.range(0, ends.size())
+                    .filter(index -> lacking.contains(ends.get(index)))
+                    .mapToObj(expected::get)
+                    .toList();
+        }
+    }
+
+    /** Begins to collect partners for the expected values. */
+    public <A> Candidates<A> candidates() {
+        return new Candidates<>();
+    }
+
+    /**
+     * Collects the actual values that {@link #pairedWith} can give a partner. An expected value needs no further candidate once it has
+     * enough that match nothing else, or as many as there are expected values.
+     */
+    public final class Candidates<A> {
+        private final Map<A, List<Node>> kept = new LinkedHashMap<>();
+        private final int[] neededCounts = new int[nodeCount];
+        private final int[] offeredCounts = new int[nodeCount];
+
+        private Candidates() {
+            ends.forEach(end -> neededCounts[end.number]++);
+        }
+
+        /**
+         * Returns the number of different expected values that an actual one matches, or 0 if it is not kept.
+         *
+         * @param name stands for the value in the result
+         */
+        public int offer(A name, JsonValue actual) {
+            List<Node> matches = new ArrayList<>(matchesOf(actual));
+            matches.retainAll(distinctEnds);
+            boolean isNeeded = false;
+            for (Node end : matches) {
+                if (neededCounts[end.number] > 0 && offeredCounts[end.number] < ends.size()) {
+                    isNeeded = true;
+                    offeredCounts[end.number]++;
+                    neededCounts[end.number] -= matches.size() == 1 ? 1 : 0;
+                }
+            }
+            if (!isNeeded) {
+                return 0;
+            }
+            kept.put(name, List.copyOf(matches));
+            return matches.size();
+        }
+
+        /** Returns the names of the values that are kept. */
+        public Set<A> kept() {
+            return Collections.unmodifiableSet(kept.keySet());
+        }
+
+        /** Pairs the values that are kept. All others are unexpected too. */
+        public Pairing<JsonValue, A> pairing() {
+            return Pairing.of(
+                    expected,
+                    ends,
+                    List.copyOf(kept.keySet()),
+                    name -> kept.getOrDefault(name, List.of()),
+                    () -> stepCount++);
+        }
     }
 
     /** Gives as many expected values as possible an actual value of their own. */
@@ -90,6 +176,7 @@ public final class JsonIndex {
         List<Step> steps = List.of();
         List<Node> elements = List.of();
         if (value instanceof JsonObject object) {
+            object.fields().forEach(field -> fieldNames.add(field.getKey()));
             steps = object.fields().stream()
                     .sorted(Map.Entry.comparingByKey())
                     .map(field -> new Step(field.getKey(), add(field.getValue())))
@@ -100,7 +187,12 @@ public final class JsonIndex {
         }
         Node node = roots.computeIfAbsent(rootOf(value), first -> new Node(nodeCount++));
         for (Step step : steps) {
-            node = node.next.computeIfAbsent(step, first -> new Node(nodeCount++));
+            Node next = node.next.get(step);
+            if (next == null) {
+                next = new Node(nodeCount++);
+                node.link(step, next);
+            }
+            node = next;
         }
         node.isEnd = true;
         node.elements = elements;
@@ -131,6 +223,11 @@ public final class JsonIndex {
         if (value instanceof JsonArray array) {
             return new Container(JsonArray.class, array.elements().size());
         }
+        return keyOf(value);
+    }
+
+    /** Returns objects that are equal for two strings or literals if these match. */
+    static Object keyOf(JsonValue value) {
         try {
             return value instanceof JsonLiteral literal
                             && !Character.isLetter(literal.text().charAt(0))
@@ -162,10 +259,7 @@ public final class JsonIndex {
             return Set.of();
         }
         if (actual instanceof JsonObject object) {
-            Set<Step> steps = new HashSet<>();
-            object.fields().forEach(field -> matchesOf(field.getValue(), known)
-                    .forEach(node -> steps.add(new Step(field.getKey(), node))));
-            return endsBelow(root, steps);
+            return objectsBelow(root, object, known);
         }
         return actual instanceof JsonArray array
                 ? arraysBelow(
@@ -174,6 +268,20 @@ public final class JsonIndex {
                                 .map(element -> matchesOf(element, known))
                                 .toList())
                 : Set.of(root);
+    }
+
+    private Set<Node> objectsBelow(Node root, JsonObject object, IdentityHashMap<JsonValue, Set<Node>> known) {
+        Set<Step> steps = new HashSet<>();
+        for (Map.Entry<String, JsonValue> field : object.fields()) {
+            Set<Node> nodes = fieldNames.contains(field.getKey()) ? matchesOf(field.getValue(), known) : Set.of();
+            if (nodes.isEmpty() && !matching.ignoresExtraFields()) {
+                return Set.of();
+            }
+            for (Node node : nodes) {
+                steps.add(new Step(field.getKey(), node));
+            }
+        }
+        return steps.isEmpty() && !root.isEnd ? Set.of() : endsBelow(root, steps);
     }
 
     private Set<Node> arraysBelow(Node root, List<Set<Node>> elements) {

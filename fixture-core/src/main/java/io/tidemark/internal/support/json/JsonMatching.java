@@ -1,6 +1,8 @@
 package io.tidemark.internal.support.json;
 
 import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonLiteral;
+import io.tidemark.broker.text.JsonValue.JsonString;
 import java.util.List;
 
 /**
@@ -11,6 +13,9 @@ import java.util.List;
  */
 public record JsonMatching(boolean ignoresExtraFields, boolean ignoresArrayOrder) {
     public boolean matches(JsonValue expected, JsonValue actual) {
+        if (actual instanceof JsonString || actual instanceof JsonLiteral) {
+            return JsonIndex.keyOf(expected).equals(JsonIndex.keyOf(actual));
+        }
         return new JsonIndex(List.of(expected), this).hasMatchFor(actual);
     }
 }

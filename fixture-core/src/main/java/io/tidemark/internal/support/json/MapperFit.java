@@ -16,10 +16,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Finds out how well JSON fits a mapper. It writes only enums and values of the JDK, so it calls no getter of an object. */
 final class MapperFit {
@@ -28,13 +28,12 @@ final class MapperFit {
             .thenComparingInt(fit -> -fit.customCount);
 
     private static final Pattern ZERO = Pattern.compile("false|-?0(\\.0*)?([eE].*)?");
-    private static final JsonValue NULL = new JsonLiteral("null");
 
     private final Set<String> lostFields = new TreeSet<>();
     private final boolean hasRivals;
 
-    /** The single values whose form the mapper alone decides, by their paths and their JSON. */
-    private final Map<String, RoundTrip> trips = new HashMap<>();
+    /** The single values whose form the mapper alone decides. */
+    private final List<Single> singles = new ArrayList<>();
 
     /** The fields that reach the object. One skipped field may hold any number of them. */
     private int keptCount;
@@ -48,10 +47,26 @@ final class MapperFit {
     /** What only a deserializer of the user can read, and the mapper would have written in this way or under this name. */
     private int customCount;
 
+    private record Single(Path path, JsonValue value, ClassShape shape, boolean isWrittenBack) {
+        String name() {
+            return path + "=" + value;
+        }
+    }
+
+    /** A place in the JSON. Its text is seldom needed. The name of an element is null. */
+    private record Path(@Nullable Path parent, @Nullable String name) {
+        static final Path ROOT = new Path(null, null);
+
+        @Override
+        public String toString() {
+            return parent == null ? "$" : name == null ? parent + "[*]" : parent + "." + name;
+        }
+    }
+
     /** @param hasRivals false if only {@link #lostFields} is needed */
     MapperFit(JsonValue json, ClassShape shape, boolean hasRivals) {
         this.hasRivals = hasRivals;
-        add("$", json, shape.forValue(json, null));
+        add(Path.ROOT, json, shape.forValue(json, null));
     }
 
     /** Returns the paths of the fields that the class has in some spelling, and whose values do not reach the object. */
@@ -64,20 +79,30 @@ final class MapperFit {
      * another value from what only this one writes in that way.
      */
     boolean refutes(MapperFit other) {
-        return keptCount > other.keptCount
-                || !lostFields.containsAll(other.lostFields)
-                || trips.entrySet().stream().anyMatch(own -> {
-                    RoundTrip theirs = other.trips.get(own.getKey());
+        return keptCount > other.keptCount || !lostFields.containsAll(other.lostFields) || readsAnotherValueThan(other);
+    }
+
+    private boolean readsAnotherValueThan(MapperFit other) {
+        Map<String, RoundTrip> changed = new HashMap<>();
+        for (Single theirs : other.singles) {
+            if (!theirs.isWrittenBack()) {
+                theirs.shape().roundTrip(theirs.value()).ifPresent(trip -> changed.put(theirs.name(), trip));
+            }
+        }
+        return !changed.isEmpty()
+                && singles.stream().filter(Single::isWrittenBack).anyMatch(own -> {
+                    RoundTrip theirs = changed.get(own.name());
                     return theirs != null
-                            && !theirs.isWrittenBack()
-                            && own.getValue().isWrittenBack()
-                            && !Objects.deepEquals(own.getValue().value(), theirs.value());
+                            && own.shape()
+                                    .roundTrip(own.value())
+                                    .filter(trip -> !Objects.deepEquals(trip.value(), theirs.value()))
+                                    .isPresent();
                 });
     }
 
-    private void add(String path, JsonValue value, ClassShape shape) {
+    private void add(Path path, JsonValue value, ClassShape shape) {
         if (value instanceof JsonObject object) {
-            List<Property> unfilled = unfilled(shape, object);
+            List<Property> unfilled = null;
             for (Map.Entry<String, JsonValue> field : object.fields()) {
                 String name = field.getKey();
                 if (hasRivals && shape.kind() == Kind.OPAQUE && shape.mapper().renamesTo(name)) {
@@ -85,28 +110,29 @@ final class MapperFit {
                 }
                 if (shape.kind() == Kind.BEAN && shape.property(name).isEmpty()) {
                     skippedCount++;
-                    if (unfilled.stream().anyMatch(property -> isLost(field, property))) {
+                    unfilled = unfilled == null ? unfilled(shape, object) : unfilled;
+                    if (!unfilled.isEmpty() && unfilled.stream().anyMatch(property -> isLost(field, property))) {
                         lostFields.add(path + "." + name);
                     }
                 } else {
                     keptCount++;
-                    add(path + "." + name, field.getValue(), shape.member(name, field.getValue(), object));
+                    add(new Path(path, name), field.getValue(), shape.member(name, field.getValue(), object));
                 }
             }
         } else if (value instanceof JsonArray array) {
             array.elements()
                     .forEach(element ->
-                            add(path + "[*]", element, shape.element().forValue(element, null)));
+                            add(new Path(path, null), element, shape.element().forValue(element, null)));
         } else if (!isAbsent(value)) {
             addSingle(path, value, shape);
         }
     }
 
-    private void addSingle(String path, JsonValue value, ClassShape shape) {
+    private void addSingle(Path path, JsonValue value, ClassShape shape) {
         if (shape.raw().isEnum()) {
             try {
                 if (shape.kind() == Kind.PLAIN && shape.read(value).isEmpty()) {
-                    lostFields.add(path);
+                    lostFields.add(path.toString());
                     changedCount++;
                 } else if (hasRivals
                         && value instanceof JsonLiteral
@@ -130,12 +156,12 @@ final class MapperFit {
         }
     }
 
-    private boolean writesBack(String path, JsonValue value, ClassShape shape) {
-        Optional<RoundTrip> trip = shape.mapper().roundTrip(shape.raw(), value.toString());
+    private boolean writesBack(Path path, JsonValue value, ClassShape shape) {
+        boolean isWrittenBack = shape.writesBack(value);
         if (!shape.hasFormat()) {
-            trip.ifPresent(made -> trips.put(path + "=" + value, made));
+            singles.add(new Single(path, value, shape, isWrittenBack));
         }
-        return trip.filter(RoundTrip::isWrittenBack).isPresent();
+        return isWrittenBack;
     }
 
     private static boolean isOfJdk(Class<?> type) {
@@ -177,7 +203,7 @@ final class MapperFit {
     }
 
     private static boolean isAbsent(JsonValue value) {
-        return value.equals(NULL) || value.equals(new JsonString(""));
+        return value instanceof JsonString string ? string.text().isEmpty() : value.is(JsonValue.Kind.NULL);
     }
 
     /** Returns what the spellings of a name have in common, such as {@code orderId} and {@code order_id}. */

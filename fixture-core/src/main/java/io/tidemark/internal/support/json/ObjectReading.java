@@ -6,8 +6,8 @@ import io.tidemark.internal.support.json.ClassShape.Kind;
 import io.tidemark.internal.support.json.JsonForms.Choice;
 import java.text.ParseException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +85,9 @@ public final class ObjectReading {
         } catch (ParseException isExplainedByJackson) {
             return new Result(standard.mapper().read(json), Set.of());
         }
-        return readWithBest(parsed, isOfUser(type) ? readersOf(ofSerializers) : List.of(), (shape, choice) -> json);
+        return readWithBest(
+                candidatesFor(shape -> parsed, isOfUser(type) ? readersOf(ofSerializers) : List.of()),
+                (shape, choice) -> json);
     }
 
     /**
@@ -92,8 +95,9 @@ public final class ObjectReading {
      * @throws Exception what Jackson throws if no form fits the class
      */
     public Result read(JsonValue forms) throws Exception {
-        return readWithBest(forms, List.of(), (shape, choice) -> JsonForms.forClass(forms, shape, choice)
-                .toString());
+        return readWithBest(
+                candidatesFor(shape -> JsonForms.forClass(forms, shape, Choice.MEANT), List.of()),
+                (shape, choice) -> JsonForms.forClass(forms, shape, choice).toString());
     }
 
     /**
@@ -115,18 +119,19 @@ public final class ObjectReading {
     }
 
     /** Sorts by fit, and puts a writer before each candidate that does not refute it. */
-    private Set<Candidate> candidatesFor(JsonValue forms, List<Reader> writers) {
-        List<Reader> all =
-                Stream.concat(readers.stream(), writers.stream()).distinct().toList();
-        List<Candidate> byFit = all.stream()
-                .map(reader -> new Candidate(
-                        reader,
-                        new MapperFit(
-                                JsonForms.forClass(forms, reader.shape(), Choice.MEANT),
-                                reader.shape(),
-                                all.size() > 1)))
-                .sorted(Comparator.comparing(Candidate::fit, MapperFit.BEST_FIRST))
-                .toList();
+    private Collection<Candidate> candidatesFor(Function<ClassShape, JsonValue> jsonOf, List<Reader> writers) {
+        List<Reader> all = writers.isEmpty()
+                ? readers
+                : Stream.concat(readers.stream(), writers.stream()).distinct().toList();
+        List<Candidate> byFit = new ArrayList<>(all.size());
+        for (Reader reader : all) {
+            byFit.add(
+                    new Candidate(reader, new MapperFit(jsonOf.apply(reader.shape()), reader.shape(), all.size() > 1)));
+        }
+        byFit.sort(Comparator.comparing(Candidate::fit, MapperFit.BEST_FIRST));
+        if (writers.isEmpty()) {
+            return byFit;
+        }
         Set<Candidate> ordered = new LinkedHashSet<>();
         for (Candidate rival : byFit) {
             byFit.stream()
@@ -138,20 +143,21 @@ public final class ObjectReading {
         return ordered;
     }
 
-    private Result readWithBest(JsonValue forms, List<Reader> writers, BiFunction<ClassShape, Choice, String> textOf)
+    private Result readWithBest(Collection<Candidate> candidates, BiFunction<ClassShape, Choice, String> textOf)
             throws Exception {
         Exception failure = null;
-        for (Candidate candidate : candidatesFor(forms, writers)) {
+        for (Candidate candidate : candidates) {
             Set<String> lost = candidate.fit().lostFields();
             // Skipping the field that does not fit must not hide Jackson's error.
             if (failure != null && !lost.isEmpty()) {
                 continue;
             }
-            Set<String> tried = new HashSet<>();
+            List<String> tried = new ArrayList<>();
             for (Choice choice : Choice.values()) {
                 String json = textOf.apply(candidate.reader().shape(), choice);
                 try {
-                    if (tried.add(json)) {
+                    if (!tried.contains(json)) {
+                        tried.add(json);
                         return new Result(candidate.reader().mapper().read(json), lost);
                     }
                 } catch (Exception e) {

@@ -254,8 +254,10 @@ public final class UserJackson {
                     type,
                     first -> new JacksonObject(reader).call("forType", type).value());
             Object value = call(readValue, ofType, json);
+            String written = write(value);
             return Optional.of(new RoundTrip(
-                    value, JsonReader.read(write(value)).toString().equals(json)));
+                    value,
+                    written.equals(json) || JsonReader.read(written).toString().equals(json)));
         } catch (Exception e) {
             return Optional.empty();
         }

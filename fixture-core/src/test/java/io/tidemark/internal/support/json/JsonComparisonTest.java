@@ -64,6 +64,11 @@ class JsonComparisonTest {
             ~~            | expected a value at the end
             {a:1}         | expected the name of a field in double quotes near character 2
             {'a':1,'a':1} | the field "a" occurs twice
+            {'a':1,'b':1,'c':1,'d':1,'e':1,'f':1,'g':1,'h':1,'i':1,'j':1,'k':1,'l':1,'m':1,'m':1} | the field "m" occurs twice
+            [1.]          | expected a comma or ] near character 3
+            [1e+]         | expected a comma or ] near character 3
+            [-]           | expected a value near character 2
+            [tru]         | expected a value near character 2
             [1,]          | expected a value near character 4
             {} {}         | expected the end of the text near character 4
             007           | expected a number without a leading zero near character 1
@@ -119,7 +124,7 @@ class JsonComparisonTest {
             int most = maxPairs(5, 0, 0, fits);
             pairs += most;
             assertThat(index.pairedWith(actual, value -> value).missing()).hasSize(5 - most);
-            assertThat(index.missingIn(actual))
+            assertThat(missingIn(index, actual))
                     .isEqualTo(expected.stream()
                             .filter(one -> actual.stream().noneMatch(other -> fits(one, other, matching)))
                             .toList());
@@ -128,6 +133,42 @@ class JsonComparisonTest {
                             index.hasMatchFor(other) == expected.stream().anyMatch(one -> fits(one, other, matching)));
         }
         assertThat(pairs).as("values that have a match").isStrictlyBetween(0, 5 * 2_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false", "true, false", "true, true"})
+    void candidatesThatAreNotKeptChangeNoPair(boolean ignoresExtraFields, boolean ignoresArrayOrder) {
+        Random random = new Random(1);
+        int droppedMatches = 0;
+        for (int round = 0; round < 500; round++) {
+            JsonIndex index = new JsonIndex(
+                    Stream.generate(() -> any(random, 1, false)).limit(4).toList(),
+                    new JsonMatching(ignoresExtraFields, ignoresArrayOrder));
+            List<JsonValue> actual =
+                    Stream.generate(() -> any(random, 1, true)).limit(12).toList();
+            List<Integer> names = IntStream.range(0, 12).boxed().toList();
+            JsonIndex.Candidates<Integer> candidates = index.candidates();
+            List<Integer> dropped = names.stream()
+                    .filter(name -> candidates.offer(name, actual.get(name)) == 0)
+                    .toList();
+
+            Pairing<JsonValue, Integer> ofAll = index.pairedWith(names, actual::get);
+            Pairing<JsonValue, Integer> ofKept = candidates.pairing();
+
+            assertThat(ofKept.missing()).isEqualTo(ofAll.missing());
+            assertThat(Stream.concat(dropped.stream(), ofKept.unexpected().stream())
+                            .sorted())
+                    .isEqualTo(ofAll.unexpected());
+            droppedMatches += (int)
+                    dropped.stream().map(actual::get).filter(index::hasMatchFor).count();
+        }
+        assertThat(droppedMatches).isPositive();
+    }
+
+    private static List<JsonValue> missingIn(JsonIndex index, List<JsonValue> actual) {
+        JsonIndex.Search search = index.search();
+        actual.forEach(search::add);
+        return search.missing();
     }
 
     private static JsonValue any(Random random, int depth, boolean hasForms) {
@@ -227,7 +268,7 @@ class JsonComparisonTest {
             JsonMatching matching = new JsonMatching(mode % 2 == 0, mode / 2 == 0);
             JsonIndex records = new JsonIndex(expected, matching);
             records.pairedWith(actual, value -> value);
-            records.missingIn(actual);
+            missingIn(records, actual);
             actual.forEach(records::hasMatchFor);
             JsonIndex array = new JsonIndex(List.of(new JsonArray(expected)), matching);
             array.hasMatchFor(new JsonArray(actual));

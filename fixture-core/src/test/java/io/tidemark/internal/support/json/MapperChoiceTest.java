@@ -26,6 +26,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.text.SimpleDateFormat;
+import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
@@ -47,6 +48,32 @@ class MapperChoiceTest {
         public int getNextNumber() {
             return ++readCount;
         }
+    }
+
+    record Numbered(String name, int number) {}
+
+    @Test
+    void mappersAreAskedOnceAboutTextsAndSmallNumbers() throws Exception {
+        List<String> written = new ArrayList<>();
+        JsonSerializer<Object> noting = new JsonSerializer<>() {
+            @Override
+            public void serialize(Object value, JsonGenerator out, SerializerProvider provider) throws IOException {
+                written.add(value.toString());
+                out.writeRawValue(value instanceof String ? "\"" + value + "\"" : value.toString());
+            }
+        };
+        ObjectMapper rival = new ObjectMapper()
+                .registerModule(
+                        new SimpleModule().addSerializer(String.class, noting).addSerializer(Integer.class, noting));
+        ObjectReading reading = new ObjectReading(Numbered.class, List.of(rival));
+
+        for (int number = 1; number <= 100; number++) {
+            assertThat(reading.read("{\"name\":\"n" + number + "\",\"number\":" + number + "}")
+                            .value())
+                    .isEqualTo(new Numbered("n" + number, number));
+        }
+
+        assertThat(written).containsExactly("n1", "1");
     }
 
     record Unreadable(String orderId) {
