@@ -4,6 +4,7 @@ import io.tidemark.ClusterAccount;
 import io.tidemark.assertions.Subject.Look;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.internal.observe.timeline.Period;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ record Throughout(Duration time, Duration pollInterval, Duration maxUnknown, boo
         }
         if (!(last.verdict() instanceof Met)) {
             long passedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-            return unmet(subject, expectation, last, "after " + passedMs + " of " + time.toMillis() + " ms.");
+            return unmet(subject, expectation, last, "after " + passedMs + " of " + Deadline.capped(time).toMillis() + " ms.");
         }
         S now = Objects.requireNonNull(last.state());
         List<Verdict> between = new ArrayList<>();
@@ -81,7 +82,7 @@ record Throughout(Duration time, Duration pollInterval, Duration maxUnknown, boo
                         subject,
                         expectation.reporting(state -> null),
                         new Look<>(verdict, now),
-                        "for a moment within " + time.toMillis() + " ms; see cluster.timeline(). The state now is:"))
+                        "for a moment within " + Deadline.capped(time).toMillis() + " ms; see cluster.timeline(). The state now is:"))
                 .orElse(null);
     }
 
