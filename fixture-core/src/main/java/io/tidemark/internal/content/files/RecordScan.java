@@ -98,9 +98,9 @@ public final class RecordScan {
     public boolean forEachWhile(Predicate<ReplicaRecord> take) {
         return forEachBatchWhile((batch, outcome) -> {
             if (!batch.isControl()) {
+                ReplicaRecords copies = new ReplicaRecords(batch, outcome);
                 for (LogRecord record : batch.records()) {
-                    if (selects(batch, record, outcome)
-                            && !take.test(decoder.apply(ReplicaRecords.of(batch, record, outcome)))) {
+                    if (selects(record, copies) && !take.test(decoder.apply(copies.copy(record)))) {
                         return false;
                     }
                 }
@@ -146,18 +146,18 @@ public final class RecordScan {
                 && batch.isValid()) {
             return batch.recordCount();
         }
+        ReplicaRecords copies = new ReplicaRecords(batch, outcome);
         int count = 0;
         for (LogRecord record : batch.records()) {
-            count += selects(batch, record, outcome) ? 1 : 0;
+            count += selects(record, copies) ? 1 : 0;
         }
         return count;
     }
 
-    private boolean selects(RecordBatch batch, LogRecord record, TransactionOutcome outcome) {
+    private boolean selects(LogRecord record, ReplicaRecords copies) {
         return record.offset() >= fromOffset
                 && record.offset() < endOffset
-                && (condition == null
-                        || condition.test(decoder.apply(ReplicaRecords.withoutValue(batch, record, outcome))));
+                && (condition == null || condition.test(decoder.apply(copies.withoutValue(record))));
     }
 
     /**

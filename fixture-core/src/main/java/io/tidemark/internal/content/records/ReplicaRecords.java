@@ -12,33 +12,45 @@ import org.jspecify.annotations.Nullable;
 
 /** Copies records out of the buffers of their batches, and reads their keys and values as texts. */
 public final class ReplicaRecords {
-    private ReplicaRecords() {}
+    private final int leaderEpoch;
+    private final long producerId;
+    private final short producerEpoch;
+    private final TransactionOutcome outcome;
+
+    /** Prepares to copy the records of a batch, so that its header is read only once. */
+    public ReplicaRecords(RecordBatch batch, TransactionOutcome outcome) {
+        this.leaderEpoch = batch.partitionLeaderEpoch();
+        this.producerId = batch.producerId();
+        this.producerEpoch = batch.producerEpoch();
+        this.outcome = outcome;
+    }
 
     /** Returns a copy of a record of a batch. Its transaction, if it has one, counts as open. */
     public static ReplicaRecord of(RecordBatch batch, LogRecord record) {
-        return of(batch, record, batch.isTransactional() ? TransactionOutcome.OPEN : TransactionOutcome.PLAIN);
+        return new ReplicaRecords(batch, batch.isTransactional() ? TransactionOutcome.OPEN : TransactionOutcome.PLAIN)
+                .copy(record);
     }
 
-    /** Returns a copy of a record of a batch whose outcome is known. */
-    public static ReplicaRecord of(RecordBatch batch, LogRecord record, TransactionOutcome outcome) {
-        return copy(batch, record, bytes(record.value())).withOutcome(outcome);
+    public ReplicaRecord copy(LogRecord record) {
+        return copy(record, bytes(record.value()));
     }
 
     /** Returns a copy whose value is null. */
-    public static ReplicaRecord withoutValue(RecordBatch batch, LogRecord record, TransactionOutcome outcome) {
-        return copy(batch, record, null).withOutcome(outcome);
+    public ReplicaRecord withoutValue(LogRecord record) {
+        return copy(record, null);
     }
 
-    private static ReplicaRecord copy(RecordBatch batch, LogRecord record, byte @Nullable [] value) {
+    private ReplicaRecord copy(LogRecord record, byte @Nullable [] value) {
         return new ReplicaRecord(
-                record.offset(),
-                batch.partitionLeaderEpoch(),
-                record.timestamp(),
-                batch.producerId(),
-                batch.producerEpoch(),
-                bytes(record.key()),
-                value,
-                headers(record.headers()));
+                        record.offset(),
+                        leaderEpoch,
+                        record.timestamp(),
+                        producerId,
+                        producerEpoch,
+                        bytes(record.key()),
+                        value,
+                        headers(record.headers()))
+                .withOutcome(outcome);
     }
 
     private static List<ReplicaRecord.Header> headers(List<LogRecord.Header> headers) {
