@@ -48,24 +48,24 @@ record RecordDecoder(
         if (data == null) {
             return null;
         }
-        ByteBuffer bytes = withHeader("__" + part + "_schema_id", data);
-        RegistryState state = store.state();
-        String problem = "the " + part + " cannot be decoded";
+        ByteBuffer bytes = withHeader(part, data);
+        SchemaVersion version = null;
+        String reason;
         try {
-            SchemaVersion version = readId(state, bytes, topic + "-" + part, bytes.remaining() > data.length);
+            version = readId(store.state(), bytes, topic + "-" + part, bytes.remaining() > data.length);
             if (version == null) {
                 return null;
             }
-            problem += " as " + version;
             byte[] payload = new byte[bytes.remaining()];
             bytes.get(payload);
             return new DecodedData(json(store.parsed(version), payload), version.id());
         } catch (IOException | RuntimeException e) {
-            String reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
-            problems.add(problem + ": " + reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)));
+            reason = Objects.requireNonNullElse(e.getMessage(), e.toString());
         } catch (StackOverflowError e) {
-            problems.add(problem + ": it is nested too deeply");
+            reason = "it is nested too deeply";
         }
+        problems.add("the " + part + " cannot be decoded" + (version == null ? "" : " as " + version) + ": "
+                + reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARS)));
         return null;
     }
 
@@ -90,12 +90,13 @@ record RecordDecoder(
     }
 
     /** The header has the bytes that would otherwise begin the data. */
-    private ByteBuffer withHeader(String name, byte[] data) {
-        byte[] prefix = record.headers().stream()
-                .filter(header -> header.name().equals(name))
-                .reduce((earlier, later) -> later)
-                .map(ReplicaRecord.Header::value)
-                .orElse(null);
+    private ByteBuffer withHeader(String part, byte[] data) {
+        byte[] prefix = null;
+        for (ReplicaRecord.Header header : record.headers()) {
+            if (header.name().equals("__" + part + "_schema_id")) {
+                prefix = header.value();
+            }
+        }
         return prefix == null
                 ? ByteBuffer.wrap(data)
                 : ByteBuffer.allocate(prefix.length + data.length)
@@ -112,24 +113,27 @@ record RecordDecoder(
     private @Nullable SchemaVersion readId(
             RegistryState state, ByteBuffer bytes, String usualSubject, boolean hasHeader) throws IOException {
         Optional<SchemaVersion> found;
-        String reason;
+        Object wanted = null;
         // A small number begins with a zero too, and binary data may begin with anything.
         boolean expectsSchema = hasHeader;
         if (bytes.remaining() >= ID_PREFIX_BYTES && bytes.get(0) == 0) {
             int id = bytes.position(1).getInt();
             found = state.ofRecord(id, usualSubject);
-            reason = "the registry has no schema with the id " + id;
+            wanted = id;
             expectsSchema |= bytes.limit() > Long.BYTES && id > 0 && id < MAX_LIKELY_ID;
         } else if (bytes.remaining() >= GUID_PREFIX_BYTES && bytes.get(0) == 1) {
             UUID guid = new UUID(bytes.position(1).getLong(), bytes.getLong());
             found = state.ofRecord(guid, usualSubject);
-            reason = "the registry has no schema with the GUID " + guid;
+            wanted = guid;
         } else {
             found = Optional.empty();
-            reason = "it does not begin with a magic byte and the id of a schema";
         }
         if (found.isEmpty() && (expectsSchema || state.hasSubject(usualSubject))) {
-            throw new IOException(reason);
+            throw new IOException(
+                    wanted == null
+                            ? "it does not begin with a magic byte and the id of a schema"
+                            : "the registry has no schema with the " + (wanted instanceof UUID ? "GUID " : "id ")
+                                    + wanted);
         }
         return found.orElse(null);
     }

@@ -6,18 +6,21 @@ import io.tidemark.broker.text.JsonValue.JsonString;
 import java.util.Map;
 
 /** Writes JSON on one line. The escapes are Jackson's and must stay so, because the GUID of a stored schema is a hash of its text. */
-final class JsonWriter {
-    private final StringBuilder json = new StringBuilder();
+public final class JsonWriter {
+    private final StringBuilder json;
 
-    private JsonWriter() {}
-
-    static String write(JsonValue value) {
-        JsonWriter writer = new JsonWriter();
-        writer.add(value);
-        return writer.json.toString();
+    /** @param json gets the text at its end */
+    public JsonWriter(StringBuilder json) {
+        this.json = json;
     }
 
-    private void add(JsonValue value) {
+    static String write(JsonValue value) {
+        StringBuilder json = new StringBuilder();
+        new JsonWriter(json).add(value);
+        return json.toString();
+    }
+
+    public void add(JsonValue value) {
         String comma = "";
         if (value instanceof JsonObject object) {
             json.append('{');

@@ -1,6 +1,7 @@
 package io.tidemark.registry.internal.format;
 
 import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonWriter;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
@@ -8,21 +9,32 @@ import org.jspecify.annotations.Nullable;
 final class DecodedText {
     private static final int MAX_CHARS = 16 * 1024 * 1024;
 
-    private final StringBuilder text = new StringBuilder();
+    private final StringBuilder text = new StringBuilder(128);
+    private final JsonWriter writer = new JsonWriter(text);
     private int asideChars;
 
     /** Appends JSON. */
     DecodedText add(String json) throws IOException {
-        if (text.length() + asideChars + json.length() > MAX_CHARS) {
-            throw new IOException("its JSON would have more than " + MAX_CHARS + " characters");
-        }
+        requireRoomFor(json.length());
         text.append(json);
         return this;
     }
 
+    private void requireRoomFor(int chars) throws IOException {
+        if (text.length() + asideChars + chars > MAX_CHARS) {
+            throw new IOException("its JSON would have more than " + MAX_CHARS + " characters");
+        }
+    }
+
     /** Appends a number, boolean or string, or bytes in Base64. */
     DecodedText value(@Nullable Object value) throws IOException {
-        return add(JsonValue.of(value).toString());
+        if (value instanceof Long number) {
+            text.append(number.longValue());
+        } else {
+            writer.add(value instanceof String string ? new JsonValue.JsonString(string) : JsonValue.of(value));
+        }
+        requireRoomFor(0);
+        return this;
     }
 
     /** Appends a comma unless an object or array has just begun. */

@@ -11,6 +11,8 @@ import io.tidemark.registry.schema.RegistryError;
 import io.tidemark.registry.schema.SchemaReference;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaVersion;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +27,9 @@ public final class RegistryState {
     /** Far from the schema ids, so that a client that confuses the two fails in the smallest test. */
     private static final int GLOBAL_ID_BASE = 100_000;
 
+    private static final Comparator<SchemaVersion> BY_SUBJECT_AND_VERSION =
+            Comparator.comparing(SchemaVersion::subject).thenComparingInt(SchemaVersion::version);
+
     private final Compatibility defaultLevel;
 
     // Only after() assigns these fields, before it returns the new state.
@@ -33,6 +38,7 @@ public final class RegistryState {
     private SortedTree<String, Mode> modes = new SortedTree<>();
     private SortedTree<String, Integer> lastIdByContext =
             new SortedTree<String, Integer>().with(SubjectName.DEFAULT_CONTEXT, 0);
+    private List<String> contexts = List.of(SubjectName.DEFAULT_CONTEXT);
     private int lastGlobalId = GLOBAL_ID_BASE;
 
     RegistryState(Compatibility defaultLevel) {
@@ -56,6 +62,7 @@ public final class RegistryState {
                         e);
             }
         }
+        next.contexts = next.lastIdByContext.from("").map(Map.Entry::getKey).toList();
         return next;
     }
 
@@ -163,20 +170,21 @@ public final class RegistryState {
     /** Prefers the usual subject of a topic, and then the first context, because several contexts may have an id. */
     private Optional<SchemaVersion> likeliest(String usualSubject, Term... terms) {
         return firstOfContexts(
-                        terms, (term, context) -> index.with(term, new SubjectName(context, usualSubject).toString()))
-                .or(() -> firstOfContexts(
-                        terms, (term, context) -> index.with(term).filter(new SubjectName(context, "")::isInContext)));
+                        terms, (term, context) -> index.first(term, new SubjectName(context, usualSubject).toString()))
+                .or(() -> firstOfContexts(terms, (term, context) -> index.with(term)
+                        .filter(new SubjectName(context, "")::isInContext)
+                        .findFirst()));
     }
 
     private Optional<SchemaVersion> firstOfContexts(
-            Term[] terms, BiFunction<Term, String, Stream<SchemaVersion>> search) {
-        for (String context : contexts()) {
-            Optional<SchemaVersion> found = Stream.of(terms)
-                    .map(term -> search.apply(term, context).findFirst())
-                    .flatMap(Optional::stream)
-                    .min(Comparator.comparing(SchemaVersion::subject).thenComparingInt(SchemaVersion::version));
-            if (found.isPresent()) {
-                return found;
+            Term[] terms, BiFunction<Term, String, Optional<SchemaVersion>> search) {
+        List<SchemaVersion> found = new ArrayList<>();
+        for (String context : contexts) {
+            for (Term term : terms) {
+                search.apply(term, context).ifPresent(found::add);
+            }
+            if (!found.isEmpty()) {
+                return Optional.of(Collections.min(found, BY_SUBJECT_AND_VERSION));
             }
         }
         return Optional.empty();
@@ -199,7 +207,7 @@ public final class RegistryState {
 
     /** Returns true if a subject has a version that is not deleted. */
     public boolean hasSubject(String subject) {
-        return visible(index.with(Term.ANY, subject), false).findAny().isPresent();
+        return visible(index.ofSubject(subject), false).findAny().isPresent();
     }
 
     public List<String> subjects(boolean withDeleted) {
@@ -207,12 +215,12 @@ public final class RegistryState {
     }
 
     public List<String> contexts() {
-        return lastIdByContext.from("").map(Map.Entry::getKey).toList();
+        return contexts;
     }
 
     /** Returns the versions of a subject, the oldest first; none if it does not exist. */
     public List<SchemaVersion> versions(String subject, boolean withDeleted) {
-        return visible(index.with(Term.ANY, subject), withDeleted).toList();
+        return visible(index.ofSubject(subject), withDeleted).toList();
     }
 
     public List<SchemaVersion> existingVersions(String subject, boolean withDeleted) {

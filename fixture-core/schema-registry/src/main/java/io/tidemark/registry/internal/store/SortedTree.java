@@ -22,6 +22,10 @@ final class SortedTree<K extends Comparable<K>, V> {
             int priority,
             @Nullable Node<K, V> left,
             @Nullable Node<K, V> right) {
+        Map.Entry<K, V> entry() {
+            return Map.entry(key, value);
+        }
+
         Node<K, V> with(@Nullable Node<K, V> newLeft, @Nullable Node<K, V> newRight) {
             return new Node<>(key, value, priority, newLeft, newRight);
         }
@@ -36,19 +40,28 @@ final class SortedTree<K extends Comparable<K>, V> {
     }
 
     Optional<V> get(K key) {
-        Node<K, V> node = root;
-        while (node != null) {
-            int order = key.compareTo(node.key);
-            if (order == 0) {
-                return Optional.of(node.value);
-            }
-            node = order < 0 ? node.left : node.right;
-        }
-        return Optional.empty();
+        return ceiling(key).filter(entry -> entry.getKey().compareTo(key) == 0).map(Map.Entry::getValue);
+    }
+
+    /** Returns the first entry from a key on. */
+    Optional<Map.Entry<K, V>> ceiling(K first) {
+        return Optional.ofNullable(pathTo(first).peek()).map(Node::entry);
     }
 
     /** Returns the entries from a key on, in ascending order. It visits only those that the caller takes. */
     Stream<Map.Entry<K, V>> from(K first) {
+        Deque<Node<K, V>> ahead = pathTo(first);
+        return Stream.iterate(ahead.poll(), Objects::nonNull, visited -> {
+                    for (Node<K, V> next = visited.right; next != null; next = next.left) {
+                        ahead.push(next);
+                    }
+                    return ahead.poll();
+                })
+                .map(Node::entry);
+    }
+
+    /** Returns the nodes on the path to a key that are not below it, the smallest first. */
+    private Deque<Node<K, V>> pathTo(K first) {
         Deque<Node<K, V>> ahead = new ArrayDeque<>();
         Node<K, V> node = root;
         while (node != null) {
@@ -59,13 +72,7 @@ final class SortedTree<K extends Comparable<K>, V> {
                 node = node.right;
             }
         }
-        return Stream.iterate(ahead.poll(), Objects::nonNull, visited -> {
-                    for (Node<K, V> next = visited.right; next != null; next = next.left) {
-                        ahead.push(next);
-                    }
-                    return ahead.poll();
-                })
-                .map(visited -> Map.entry(visited.key, visited.value));
+        return ahead;
     }
 
     /** @param value null to remove the key */

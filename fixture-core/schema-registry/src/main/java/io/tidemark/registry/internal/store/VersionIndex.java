@@ -62,9 +62,17 @@ final class VersionIndex {
         return from(term, "").map(entry -> entry.getValue().version());
     }
 
-    Stream<SchemaVersion> with(Term term, String subject) {
-        return from(term, subject)
+    Stream<SchemaVersion> ofSubject(String subject) {
+        return from(Term.ANY, subject)
                 .takeWhile(entry -> entry.getKey().subject.equals(subject))
+                .map(entry -> entry.getValue().version());
+    }
+
+    /** Returns the oldest version of a subject that has a term. */
+    Optional<SchemaVersion> first(Term term, String subject) {
+        return entries.ceiling(new Key(term, subject, Integer.MIN_VALUE))
+                .filter(entry -> entry.getKey().term.equals(term)
+                        && entry.getKey().subject.equals(subject))
                 .map(entry -> entry.getValue().version());
     }
 
