@@ -585,6 +585,16 @@
       </build>
     </profile>
     <profile>
+      <!-- mvn -q -Pbench-features: builds tidemark.jar and the samples, and times the manual's features; see samples/pom.xml. -->
+      <id>bench-features</id>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <defaultGoal>package</defaultGoal>
+      </build>
+    </profile>
+    <profile>
       <!-- mvn -q -Psimulate -pl broker -am: injects faults into simulated clusters without end, see broker/pom.xml. -->
       <id>simulate</id>
       <properties>

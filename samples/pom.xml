@@ -21,6 +21,7 @@
     <samples.too.new>none</samples.too.new>
     <snippets.too.new>none</snippets.too.new>
     <upgrade.too.new>none</upgrade.too.new>
+    <speed.too.new>none</speed.too.new>
   </properties>
 
   <dependencyManagement>
@@ -135,6 +136,7 @@
             <testExclude>${samples.too.new}</testExclude>
             <testExclude>${snippets.too.new}</testExclude>
             <testExclude>${upgrade.too.new}</testExclude>
+            <testExclude>${speed.too.new}</testExclude>
           </testExcludes>
         </configuration>
       </plugin>
@@ -171,6 +173,18 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- The plain clients of the benchmark use the API of the current kafka-clients. -->
+      <id>other-clients</id>
+      <activation>
+        <property>
+          <name>user.kafka.clients.version</name>
+        </property>
+      </activation>
+      <properties>
+        <speed.too.new>io/tidemark/speed/**</speed.too.new>
+      </properties>
+    </profile>
     <profile>
       <!-- No constructor of FeatureUpdate is both in this release of kafka-clients and in the current one. -->
       <id>oldest-clients</id>
@@ -301,6 +315,65 @@
                 <configuration>
                   <test>SamplesOnEachBackend</test>
                   <reportsDirectory>${project.build.directory}/backends-table</reportsDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -q -Pbench-features: times the manual's features. FeatureBenchmark describes the properties. -->
+      <id>bench-features</id>
+      <properties>
+        <maven.test.skip>false</maven.test.skip>
+        <skipTests>true</skipTests>
+        <bench.series>.*</bench.series>
+        <bench.features>.*</bench.features>
+        <bench.percent>100</bench.percent>
+        <bench.sizes>3</bench.sizes>
+      </properties>
+      <dependencies>
+        <dependency>
+          <!-- Makes Maven build tidemark.jar before this module. -->
+          <groupId>io.tidemark</groupId>
+          <artifactId>tidemark-standalone</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>benchmark</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>java</executable>
+                  <classpathScope>test</classpathScope>
+                  <arguments>
+                    <argument>-Dbench.series=${bench.series}</argument>
+                    <argument>-Dbench.features=${bench.features}</argument>
+                    <argument>-Dbench.percent=${bench.percent}</argument>
+                    <argument>-Dbench.sizes=${bench.sizes}</argument>
+                    <argument>-Dbench.jar=${project.basedir}/../fixture-core/standalone/target/tidemark.jar</argument>
+                    <argument>-classpath</argument>
+                    <classpath/>
+                    <argument>io.tidemark.speed.FeatureBenchmark</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>
