@@ -3,12 +3,17 @@ package io.tidemark.broker.controller;
 import static io.tidemark.broker.controller.ControllerFixture.assigned;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
 import io.tidemark.broker.metadata.PartitionRegistration;
+import io.tidemark.broker.metadata.TopicImage;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.AlterPartitionRequest;
 import io.tidemark.broker.protocol.message.AlterPartitionResponse;
 import io.tidemark.broker.types.Uuid;
+import java.lang.management.ManagementFactory;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +44,34 @@ class IsrChangesTest {
         assertThat(answer.partitionEpoch()).isEqualTo(1);
         assertThat(orders().isr()).containsExactly(1, 2);
         assertThat(orders().partitionEpoch()).isEqualTo(1);
+    }
+
+    @Test
+    void allocatesTheSameForEachPartitionOfALargeTopic() {
+        int partitions = 2_000;
+        fixture.create(ControllerFixture.topic("bills", partitions, 3));
+        TopicImage bills =
+                Objects.requireNonNull(fixture.controller.image().topics().topic("bills"));
+        AlterPartitionRequest request = fixture.proposal("orders", 1, List.of(1), 0, 0);
+        request.topics()
+                .get(0)
+                .setTopicId(bills.id())
+                .setPartitions(IntStream.range(0, partitions)
+                        .filter(number ->
+                                Objects.requireNonNull(bills.partition(number)).leader() == 1)
+                        .mapToObj(number -> new AlterPartitionRequest.PartitionData()
+                                .setPartitionIndex(number)
+                                .setNewIsr(List.of(1)))
+                        .toList());
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        int changes = fixture.controller.alterPartition(request).records().size();
+
+        assertThat(changes).isGreaterThan(partitions / 4);
+        // A copy of the topic takes 80 KB.
+        assertThat((threads.getCurrentThreadAllocatedBytes() - before) / changes)
+                .isLessThan(40_000);
     }
 
     @Test
