@@ -7,6 +7,7 @@ import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.lifecycle.StoppedBrokers;
 import io.tidemark.internal.lifecycle.transactions.PlainProducer;
 import io.tidemark.internal.support.failures.Closing;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
 import java.util.Deque;
@@ -107,7 +108,10 @@ public final class ClusterServices {
      * @throws io.tidemark.errors.ClusterException if it is refused, or not acknowledged in time
      */
     public void append(String topic, int partition, byte[] key, byte @Nullable [] value, Duration timeout) {
-        new PlainProducer(cluster.members(), new TopicPartition(topic, partition), timeout.toMillis())
+        new PlainProducer(
+                        cluster.members(),
+                        new TopicPartition(topic, partition),
+                        Deadline.capped(timeout).toMillis())
                 .append(cluster.wallTimeMs(), key, value);
     }
 

@@ -19,6 +19,7 @@ import io.tidemark.internal.observe.inspection.TransactionInspection;
 import io.tidemark.internal.observe.quiet.QuietCheck;
 import io.tidemark.internal.observe.timeline.ClusterTimeline;
 import io.tidemark.internal.observe.timeline.FaultLog;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.state.ClientConnections;
 import io.tidemark.state.ClusterState;
 import io.tidemark.state.PartitionState;
@@ -302,7 +303,7 @@ public abstract sealed class InspectableCluster permits Cluster {
      * @throws ClusterException if a node has not done so in time; the message names it
      */
     public void awaitMetadata(long offset, Duration timeout) {
-        Readiness.awaitMetadata(members(), offset, timeout.toMillis());
+        Readiness.awaitMetadata(members(), offset, Deadline.capped(timeout).toMillis());
     }
 
     /**
@@ -313,7 +314,10 @@ public abstract sealed class InspectableCluster permits Cluster {
      * @throws ClusterException if a partition is still under-replicated when the time is up; the message shows it
      */
     public void awaitNoUnderReplicated(Duration timeout) {
-        Readiness.awaitNoUnderReplicated(members(), () -> view().toState(clusterId()), timeout.toMillis());
+        Readiness.awaitNoUnderReplicated(
+                members(),
+                () -> view().toState(clusterId()),
+                Deadline.capped(timeout).toMillis());
     }
 
     /**
@@ -351,7 +355,10 @@ public abstract sealed class InspectableCluster permits Cluster {
      */
     public void awaitHealthy(Duration timeout) {
         Readiness.await(
-                members(), members().brokerIds(), members().viewOfMetadata().allTopics(), timeout.toMillis());
+                members(),
+                members().brokerIds(),
+                members().viewOfMetadata().allTopics(),
+                Deadline.capped(timeout).toMillis());
     }
 
     /**

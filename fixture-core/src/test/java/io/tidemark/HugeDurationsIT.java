@@ -65,7 +65,9 @@ class HugeDurationsIT {
             cluster.broker(1).awaitReady(huge);
             cluster.broker(1).awaitMetadata(1, huge);
             cluster.leadership().elect("orders", 0, 2);
-            // WAITS
+            cluster.awaitHealthy(huge);
+            cluster.awaitMetadata(huge);
+            cluster.awaitNoUnderReplicated(huge);
 
             assertThat(cluster.partition("orders", 0)).eventually(huge).hasLeader(2);
         }
@@ -84,6 +86,15 @@ class HugeDurationsIT {
                     .hasValue(0);
             cluster.heal();
             sent.get();
+        }
+    }
+
+    @Test
+    void aNegativeJitterIsRefused() {
+        try (Cluster cluster = Cluster.builder().start()) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> cluster.requests().delay(Duration.ZERO, Duration.ofMillis(-1)))
+                    .withMessage("The jitter of a delay is [PT-0.001S]; expected zero or more");
         }
     }
 

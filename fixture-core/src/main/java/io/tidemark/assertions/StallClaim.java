@@ -13,6 +13,7 @@ import io.tidemark.internal.observe.progress.Stall;
 import io.tidemark.internal.observe.progress.StallSearch;
 import io.tidemark.internal.observe.progress.StallSearch.Result;
 import io.tidemark.internal.observe.progress.StallSearch.Span;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.state.GroupState;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +67,10 @@ final class StallClaim<A extends WaitingAssert<A, ?>> {
     private <S> A check(Subject<S> subject, Function<S, Verdict> check) {
         return chain.check(
                 subject,
-                new Expectation<>("longest stall", "at most " + max.toMillis() + " ms", check)
+                new Expectation<>(
+                                "longest stall",
+                                "at most " + Deadline.capped(max).toMillis() + " ms",
+                                check)
                         .reporting(state -> isPast ? new Mismatch.Past(subject.topic()) : null),
                 chain.patienceOrDefault().every(POLL_INTERVAL));
     }

@@ -20,6 +20,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ScheduleTest {
     @Test
+    void aStepThatIsRepeatedForeverIsRefused() {
+        assertThatThrownBy(() -> new Script().every(Duration.ofSeconds(1)).until(Duration.ofMillis(Long.MAX_VALUE)))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("is repeated more than 1000000 times");
+    }
+
+    @Test
     void scriptIsPrintedInTheOrderOfTime() {
         Schedule schedule = Schedule.script()
                 .when("half-is-out")

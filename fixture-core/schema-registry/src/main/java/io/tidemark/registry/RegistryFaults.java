@@ -2,6 +2,7 @@ package io.tidemark.registry;
 
 import io.tidemark.ServiceFault;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.registry.internal.http.Denial;
 import io.tidemark.registry.internal.http.HttpFault;
 import io.tidemark.registry.internal.http.RegistryServer;
@@ -46,7 +47,7 @@ public final class RegistryFaults {
      * @throws IllegalArgumentException if the delay is less than a millisecond
      */
     public ServiceFault slow(Duration delay) {
-        long delayMs = delay.toMillis();
+        long delayMs = Deadline.capped(delay).toMillis();
         if (delayMs < 1) {
             throw new IllegalArgumentException(
                     "The delay of the schema registry is [" + delay + "]; expected at least 1 ms");
