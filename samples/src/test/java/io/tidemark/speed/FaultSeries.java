@@ -33,8 +33,12 @@ final class FaultSeries {
                 Series.growing(GROUP, "records", 2_000, FaultSeries::records));
     }
 
+    private static Cluster.Builder threeBrokers(Bench bench) {
+        return bench.cluster().brokers(3).racks("a", "b", "c").startTimeout(Duration.ofMinutes(5));
+    }
+
     private static Cluster.Builder withOrders(Bench bench, int partitions) {
-        return bench.cluster().brokers(3).racks("a", "b", "c").topic("orders", topic -> topic.partitions(partitions));
+        return threeBrokers(bench).topic("orders", topic -> topic.partitions(partitions));
     }
 
     private static void partitions(Bench bench) throws Exception {
@@ -90,7 +94,7 @@ final class FaultSeries {
     private static void topics(Bench bench) throws Exception {
         List<String> names =
                 IntStream.range(0, bench.size()).mapToObj(n -> "orders-" + n).toList();
-        Cluster.Builder builder = bench.cluster().brokers(3).racks("a", "b", "c");
+        Cluster.Builder builder = threeBrokers(bench);
         names.forEach(name -> builder.topic(name, topic -> topic.config("retention.ms", "-1")));
         try (Cluster cluster = builder.start();
                 Chaos chaos = Chaos.on(cluster);
@@ -177,7 +181,7 @@ final class FaultSeries {
             cluster.saveTo(folder);
             bench.alone(
                     "from, close",
-                    () -> bench.cluster().brokers(3).from(folder).start().close());
+                    () -> threeBrokers(bench).from(folder).start().close());
             bench.alone("saveTo", () -> FileTree.delete(folder), () -> cluster.saveTo(folder));
         } finally {
             FileTree.delete(folder);
