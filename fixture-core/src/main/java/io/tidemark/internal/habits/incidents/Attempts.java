@@ -4,10 +4,8 @@ import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.state.ReplicaRecord;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +32,10 @@ final class Attempts {
     /** Returns the first attempt of each write that is a retry. An equal batch after an acknowledged one is a new batch. */
     static IdentityHashMap<Write, Write> retriesIn(List<Write> writes) {
         IdentityHashMap<Write, Write> retries = new IdentityHashMap<>();
-        Map<List<Object>, Write> open = new HashMap<>();
+        OpenBatches open = new OpenBatches();
         for (Write write : writes) {
             boolean isOver = write.isAcknowledged() || write.acks() == 0;
-            Write first = isOver ? open.remove(batchOf(write)) : open.putIfAbsent(batchOf(write), write);
+            Write first = isOver ? open.remove(write) : open.add(write);
             if (first != null) {
                 retries.put(write, first);
             }

@@ -78,21 +78,26 @@ final class GivenUpWrite {
     private void findInput(List<Delivery> deliveries) {
         NavigableMap<Long, Delivery> byOffset = new TreeMap<>();
         deliveries.forEach(delivery -> byOffset.put(delivery.fromOffset(), delivery));
-        logs.forEach(deliveries.get(0).partition(), record -> {
-            Map.Entry<Long, Delivery> below = byOffset.floorEntry(record.offset());
-            if (below != null && below.getValue().covers(record.offset())) {
-                Set<String> copied = Fields.wordsOf(record);
-                copied.retainAll(words);
-                Input best = input;
-                if (!copied.isEmpty()
-                        && (best == null
-                                || copied.size() > best.copied.size()
-                                || (copied.size() == best.copied.size()
-                                        && !below.getValue().when().isBefore(best.delivery.when())))) {
-                    input = new Input(below.getValue(), record.offset(), copied);
-                }
-            }
-        });
+        long endOffset =
+                deliveries.stream().mapToLong(Delivery::endOffset).max().orElseThrow();
+        logs.of(deliveries.get(0).partition())
+                .from(byOffset.firstKey())
+                .below(endOffset)
+                .forEach(record -> {
+                    Map.Entry<Long, Delivery> below = byOffset.floorEntry(record.offset());
+                    if (below != null && below.getValue().covers(record.offset())) {
+                        Set<String> copied = Fields.wordsOf(record);
+                        copied.retainAll(words);
+                        Input best = input;
+                        if (!copied.isEmpty()
+                                && (best == null
+                                        || copied.size() > best.copied.size()
+                                        || (copied.size() == best.copied.size()
+                                                && !below.getValue().when().isBefore(best.delivery.when())))) {
+                            input = new Input(below.getValue(), record.offset(), copied);
+                        }
+                    }
+                });
     }
 
     private void findSubstitute() {
@@ -103,13 +108,12 @@ final class GivenUpWrite {
         Map<TopicPartition, Long> laterOffsets = account.writes().stream()
                 .filter(later -> later.isAcknowledged() && write.when().isBefore(later.when()))
                 .collect(Collectors.toMap(Write::partition, Write::baseOffset, Math::min));
-        laterOffsets.forEach((partition, from) -> logs.forEach(partition, record -> {
-            if (record.offset() >= from
-                    && otherTopic.isEmpty()
-                    && Fields.wordsOf(record).containsAll(known.copied)) {
-                otherTopic = Optional.of(partition.topic());
-            }
-        }));
+        otherTopic = laterOffsets.entrySet().stream()
+                .filter(later -> !logs.of(later.getKey())
+                        .from(later.getValue())
+                        .forEachWhile(record -> !Fields.wordsOf(record).containsAll(known.copied)))
+                .map(later -> later.getKey().topic())
+                .findFirst();
         otherTopic = otherTopic.or(
                 () -> new RefusedWrite(write, account).possibleDeadLetter().map(later -> later.partition()
                         .topic()));

@@ -1,12 +1,17 @@
 package io.tidemark.internal.habits.incidents;
 
+import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Finds the keys of one partition whose records are in another order than a producer without idempotence has sent them in. */
@@ -15,6 +20,32 @@ final class KeyOrder {
     private final Map<List<Object>, Map<Long, Copy>> copies = new LinkedHashMap<>();
 
     private record Copy(Write first, int valueHash, String key) {}
+
+    /**
+     * Returns the writes that have overtaken another one of their client, or were overtaken. Only their records can be out of order.
+     *
+     * @param firsts the first attempt of each batch, in the order of the log
+     */
+    static Set<Write> outOfOrder(List<Write> firsts) {
+        Set<Write> found = Collections.newSetFromMap(new IdentityHashMap<>());
+        Map<String, When> latest = new HashMap<>();
+        for (Write write : firsts) {
+            if (write.when()
+                    .isBefore(latest.merge(
+                            write.clientId(), write.when(), (one, other) -> one.isBefore(other) ? other : one))) {
+                found.add(write);
+            }
+        }
+        Map<String, When> earliest = new HashMap<>();
+        for (int i = firsts.size() - 1; i >= 0; i--) {
+            Write write = firsts.get(i);
+            if (earliest.merge(write.clientId(), write.when(), (one, other) -> one.isBefore(other) ? one : other)
+                    .isBefore(write.when())) {
+                found.add(write);
+            }
+        }
+        return found;
+    }
 
     /** @param first the first attempt of the batch that has the record */
     void onRecord(Write first, ReplicaRecord record) {

@@ -10,6 +10,7 @@ import io.tidemark.state.TransactionOutcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,15 +38,15 @@ final class PartitionAudit {
     private final Predicate<Write> isAudited;
     private final IdentityHashMap<Write, Write> retries;
 
-    /** The acknowledged writes by their first offsets, the oldest first. */
-    private final NavigableMap<Long, List<Write>> acknowledged = new TreeMap<>();
+    /** The acknowledged writes that the log has not come to yet, by their first offsets, and then the oldest first. */
+    private final Deque<Write> ahead;
 
     /** The other attempts that a broker may have appended, and that were not found in the log yet, by {@link #shapeOf}. */
     private final Map<List<Object>, Deque<Write>> inDoubt = new HashMap<>();
 
     private final Set<Write> inLog = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<Write> replaced = Collections.newSetFromMap(new IdentityHashMap<>());
-    private final Set<List<Object>> kept = new HashSet<>();
+    private final Set<Write> outOfOrder;
     private final Deque<Write> committed = new ArrayDeque<>();
     private final KeyOrder order = new KeyOrder();
     private final List<AuditFinding> findings = new ArrayList<>();
@@ -67,21 +68,27 @@ final class PartitionAudit {
         this.writes = writes;
         this.isAudited = isAudited;
         this.retries = Attempts.retriesIn(writes);
+        List<Write> acknowledged = new ArrayList<>();
         for (Write write : writes) {
             if (write.isAcknowledged()) {
-                acknowledged
-                        .computeIfAbsent(write.baseOffset(), any -> new ArrayList<>())
-                        .add(write);
+                acknowledged.add(write);
             } else if (mayBeAppended(write)) {
                 inDoubt.computeIfAbsent(shapeOf(write.batch()), any -> new ArrayDeque<>())
                         .add(write);
             }
         }
-        logs.forEachBatch(partition, this::onBatch);
+        acknowledged.sort(Comparator.comparingLong(Write::baseOffset));
+        ahead = new ArrayDeque<>(acknowledged);
+        outOfOrder = KeyOrder.outOfOrder(acknowledged.stream()
+                .filter(write -> !write.batch().hasProducerId())
+                .map(this::firstAttemptOf)
+                .toList());
+        // A write in doubt has no offset, so it may be anywhere in the log.
+        long fromOffset = ahead.isEmpty() ? Long.MAX_VALUE : ahead.getFirst().baseOffset();
+        logs.of(partition).from(inDoubt.isEmpty() ? fromOffset : 0).forEachBatch(this::onBatch);
         hasGaps |= nextOffset < logs.endOffset(partition);
         lostWrites(logs.endOffset(partition)).stream()
-                .filter(write -> !kept.contains(Attempts.batchOf(write))
-                        && isAudited.test(write)
+                .filter(write -> isAudited.test(write)
                         && endOf.apply(write)
                                 .filter(end -> end != Milestone.Type.COMMITTED)
                                 .isEmpty())
@@ -97,6 +104,10 @@ final class PartitionAudit {
         return write.error() != ErrorCode.NOT_ENOUGH_REPLICAS;
     }
 
+    private Write firstAttemptOf(Write write) {
+        return retries.isEmpty() ? write : retries.getOrDefault(write, write);
+    }
+
     private static List<Object> shapeOf(RecordBatch batch) {
         return List.of(batch.producerId(), batch.baseTimestamp(), batch.recordCount());
     }
@@ -106,26 +117,24 @@ final class PartitionAudit {
         hasGaps |= isCompacted || batch.baseOffset() > nextOffset;
         nextOffset = batch.nextOffset();
         Write owner = null;
-        for (List<Write> candidates :
-                acknowledged.subMap(batch.baseOffset(), nextOffset).values()) {
-            for (Write write : candidates) {
-                if (write.baseOffset() == batch.baseOffset()
-                        && write.batch().producerId() == batch.producerId()
-                        && write.batch().recordCount() == batch.lastOffsetDelta() + 1
-                        && !batch.isControl()
-                        && (isCompacted || (hasTimestampOf(write, batch) && hasContentOf(write, batch)))) {
-                    owner = write;
-                } else {
-                    replaced.add(write);
-                }
+        while (!ahead.isEmpty() && ahead.getFirst().baseOffset() < nextOffset) {
+            Write write = ahead.removeFirst();
+            if (write.baseOffset() == batch.baseOffset()
+                    && write.batch().producerId() == batch.producerId()
+                    && write.batch().recordCount() == batch.lastOffsetDelta() + 1
+                    && !batch.isControl()
+                    && (isCompacted || (hasTimestampOf(write, batch) && hasContentOf(write, batch)))) {
+                owner = write;
+            } else if (write.baseOffset() >= batch.baseOffset()) {
+                replaced.add(write);
             }
         }
         if (owner == null && !isCompacted && !batch.isControl()) {
             findAttempt(batch);
         } else if (owner != null && outcome == TransactionOutcome.COMMITTED) {
             committed.push(owner);
-        } else if (owner != null && !batch.hasProducerId()) {
-            Write first = retries.getOrDefault(owner, owner);
+        } else if (owner != null && !outOfOrder.isEmpty() && outOfOrder.contains(firstAttemptOf(owner))) {
+            Write first = firstAttemptOf(owner);
             batch.records().forEach(record -> order.onRecord(first, ReplicaRecords.of(batch, record)));
         }
     }
@@ -156,15 +165,24 @@ final class PartitionAudit {
             if (hasContentOf(write, batch)) {
                 candidates.remove();
                 inLog.add(write);
-                kept.add(Attempts.batchOf(write));
                 return;
             }
         }
     }
 
-    /** Returns the acknowledged writes whose offsets are beyond the log or belong to others. A gap in the log is compaction. */
+    /**
+     * Returns the acknowledged writes whose offsets are beyond the log or belong to others, unless another attempt is in the log. A gap
+     * in the log is compaction.
+     */
     private List<Write> lostWrites(long endOffset) {
-        List<Write> lost = new ArrayList<>();
+        long[] highestBefore = new long[writes.size() + 1];
+        highestBefore[0] = -1;
+        for (int i = 0; i < writes.size(); i++) {
+            highestBefore[i + 1] = Math.max(highestBefore[i], writes.get(i).baseOffset());
+        }
+        Deque<Write> lost = new ArrayDeque<>();
+        List<Write> kept = new ArrayList<>(inLog);
+        // Only a write that is not above all earlier ones can have taken the offset of one.
         NavigableMap<Long, Write> later = new TreeMap<>();
         for (int i = writes.size() - 1; i >= 0; i--) {
             Write write = writes.get(i);
@@ -174,16 +192,20 @@ final class PartitionAudit {
                 boolean isOverwritten = below != null
                         && below.getValue().covers(offset)
                         && !Attempts.batchOf(below.getValue()).equals(Attempts.batchOf(write));
-                if (offset >= endOffset || isOverwritten || replaced.contains(write)) {
-                    lost.add(write);
+                if (offset >= endOffset || isOverwritten || (!replaced.isEmpty() && replaced.contains(write))) {
+                    lost.addFirst(write);
                 } else {
-                    kept.add(Attempts.batchOf(write));
-                    later.put(offset, write);
+                    kept.add(write);
+                    if (offset <= highestBefore[i]) {
+                        later.put(offset, write);
+                    }
                 }
             }
         }
-        Collections.reverse(lost);
-        return lost;
+        OpenBatches gone = new OpenBatches();
+        lost.forEach(gone::add);
+        kept.forEach(gone::remove);
+        return lost.stream().filter(gone::has).toList();
     }
 
     private void addLost(Write write) {
@@ -201,6 +223,9 @@ final class PartitionAudit {
         Set<Object> acknowledgedLater = new HashSet<>();
         for (int i = writes.size() - 1; i >= 0 && !inLog.isEmpty(); i--) {
             Write write = writes.get(i);
+            if (!write.isAcknowledged() && acknowledgedLater.isEmpty()) {
+                continue;
+            }
             List<Object> content =
                     List.of(write.clientId(), Attempts.contentOf(write).orElseGet(() -> Attempts.batchOf(write)));
             if (write.isAcknowledged()) {
@@ -223,6 +248,9 @@ final class PartitionAudit {
 
     /** Adds the records that were committed twice, the first time without an answer. The newest committed write comes first. */
     private void addRepeatedTransactions(Function<Write, Optional<Milestone.Type>> endOf) {
+        if (committed.stream().allMatch(write -> endOf.apply(write).equals(Optional.of(Milestone.Type.COMMITTED)))) {
+            return;
+        }
         Set<Object> committedLater = new HashSet<>();
         for (Write write : committed) {
             if (!Attempts.contentOf(write).map(committedLater::add).orElse(true)
@@ -246,6 +274,9 @@ final class PartitionAudit {
      * timestamps show when they were sent.
      */
     private void addImpatientRepeats() {
+        if (retries.isEmpty()) {
+            return;
+        }
         Map<List<Object>, Retried> retried = new HashMap<>();
         for (Write last : writes) {
             Write first = retries.get(last);
@@ -291,13 +322,15 @@ final class PartitionAudit {
 
     /** Returns the first attempt of each batch that is not in the log, and that no broker has acknowledged or refused for good. */
     List<Write> missing() {
-        Set<List<Object>> seen = new HashSet<>(kept);
+        OpenBatches missing = new OpenBatches();
+        writes.stream()
+                .filter(write -> !write.isAcknowledged() && isAudited.test(write))
+                .forEachOrdered(missing::add);
+        inLog.forEach(missing::remove);
         writes.stream()
                 .filter(write -> write.isAcknowledged()
                         || (write.error() != null && !write.error().isRetriable()))
-                .forEach(write -> seen.add(Attempts.batchOf(write)));
-        return writes.stream()
-                .filter(write -> isAudited.test(write) && seen.add(Attempts.batchOf(write)))
-                .toList();
+                .forEach(missing::remove);
+        return missing.writes();
     }
 }

@@ -93,7 +93,7 @@ final class WriteAudit {
         if (missing.isEmpty()) {
             return this;
         }
-        LaterWrites later = new LaterWrites(account.writes());
+        LaterWrites later = new LaterWrites(account.writes(), missing);
         Map<Target, Integer> examined = new HashMap<>();
         for (Write write : missing) {
             if (write.acks() != 0 && later.hasRecordOf(write)) {
@@ -155,18 +155,27 @@ final class WriteAudit {
         return isFinal;
     }
 
-    /** When each record was last acknowledged in each topic, and a write of each producer in each partition. */
+    /** When the first record of each missing write was last acknowledged in its topic, and a write of each producer in each partition. */
     private static final class LaterWrites {
         private final Map<List<Object>, When> ofRecords = new HashMap<>();
         private final Map<List<Object>, When> ofProducers = new HashMap<>();
 
-        LaterWrites(List<Write> writes) {
-            writes.stream().filter(Write::isAcknowledged).forEachOrdered(write -> {
-                ofProducers.put(List.of(write.clientId(), write.partition()), write.when());
-                write.records()
-                        .forEach(record -> ofRecords.put(
-                                List.of(write.partition().topic(), Attempts.contentOf(record)), write.when()));
-            });
+        LaterWrites(List<Write> writes, List<Write> missing) {
+            When first = missing.stream()
+                    .map(Write::when)
+                    .reduce((one, other) -> one.isBefore(other) ? one : other)
+                    .orElseThrow();
+            missing.forEach(write -> Attempts.contentOf(write)
+                    .ifPresent(
+                            content -> ofRecords.put(List.of(write.partition().topic(), content), first)));
+            writes.stream()
+                    .filter(write -> write.isAcknowledged() && first.isBefore(write.when()))
+                    .forEachOrdered(write -> {
+                        ofProducers.put(List.of(write.clientId(), write.partition()), write.when());
+                        write.records()
+                                .forEach(record -> ofRecords.replace(
+                                        List.of(write.partition().topic(), Attempts.contentOf(record)), write.when()));
+                    });
         }
 
         /** Returns true if the application has sent the key and the value of the first record again. */

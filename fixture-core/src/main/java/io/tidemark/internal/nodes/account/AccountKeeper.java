@@ -19,9 +19,9 @@ import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
 import io.tidemark.internal.support.html.Html;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -152,18 +152,22 @@ public final class AccountKeeper {
         }
     }
 
-    /** Returns since when a name stands for the topic with an id, and nothing if no other topic has had that name. */
-    public synchronized Optional<When> recreationOf(String name, String topicId) {
-        When since = now();
-        boolean hadOther = false;
-        for (Map.Entry<Uuid, When> seen : topicsSeen.toMap().entrySet()) {
-            if (seen.getKey().toString().equals(topicId)) {
-                since = seen.getValue();
-            } else {
-                hadOther |= name.equals(topicNames.get(seen.getKey()));
+    /**
+     * Returns since when each name stands for its topic, without the names that no other topic has had.
+     *
+     * @param topicIds the ids of the existing topics, by name
+     */
+    public synchronized Map<String, When> recreations(Map<String, String> topicIds) {
+        Map<Uuid, When> seen = topicsSeen.toMap();
+        Map<String, When> since = new HashMap<>();
+        for (Uuid id : seen.keySet()) {
+            String name = topicNames.get(id);
+            String current = name == null ? null : topicIds.get(name);
+            if (current != null && !current.equals(id.toString())) {
+                since.put(name, seen.getOrDefault(Uuid.fromString(current), now()));
             }
         }
-        return hadOther ? Optional.of(since) : Optional.empty();
+        return since;
     }
 
     /** Notes that the leader of a partition has an empty log. Clients without topic ids show a new topic in no other way. */
