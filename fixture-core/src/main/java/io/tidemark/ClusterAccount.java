@@ -2,11 +2,13 @@ package io.tidemark;
 
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.content.logged.ErrorBook;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.AccountKeeper;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.observe.inspection.GroupSurvey;
+import io.tidemark.internal.observe.inspection.Selection;
 import io.tidemark.internal.observe.inspection.ShareGroupInspection;
 import io.tidemark.internal.observe.inspection.SubscribedGroup;
 import io.tidemark.internal.observe.timeline.Period;
@@ -129,6 +131,19 @@ public final class ClusterAccount {
     public static Predicate<PartitionState> isOfTest(Cluster cluster, long startNanos) {
         return partition -> !cluster.running().mayBeOfOthers(partition.topicId())
                 || ClusterWork.localClients(cluster).isUsedSince(partition.topic(), startNanos);
+    }
+
+    /** Selects the records of {@link PartitionHandle#forEachRecordOn} in the log of a state's leader. Takes no view. */
+    public static RecordScan logOf(Cluster cluster, PartitionState state) {
+        PartitionHandle partition = cluster.partition(state.topic(), state.partition());
+        return partition.decoded(partition.inspection().on(state.leader().orElseThrow(), state));
+    }
+
+    /** Waits for the replication and the transaction markers that are under way in some partitions. */
+    public static void settle(Cluster cluster, List<PartitionState> partitions) {
+        cluster.settling()
+                .await(Selection.named(
+                        partitions.stream().map(PartitionState::name).toList()));
     }
 
     /** Returns {@link Cluster#describe()} with only some of the partitions. */

@@ -47,6 +47,7 @@ final class Facts {
     private final Map<List<Object>, When> lastAppends = new HashMap<>();
     private final List<ShareStep> shareSteps;
     private @Nullable TestTimeline timeline;
+    private @Nullable Map<String, Long> deletionsMs;
 
     /** @param events called at most once */
     Facts(
@@ -180,11 +181,12 @@ final class Facts {
 
     /** Returns when a topic of this name was last deleted; 0 for never. */
     long deletedMs(String topic) {
-        return events(Kind.TOPIC)
-                .filter(event -> event.subject().equals(topic) && event.text().equals("deleted"))
-                .mapToLong(TimelineEvent::timestampMs)
-                .max()
-                .orElse(0);
+        if (deletionsMs == null) {
+            deletionsMs = events(Kind.TOPIC)
+                    .filter(event -> event.text().equals("deleted"))
+                    .collect(Collectors.toMap(TimelineEvent::subject, TimelineEvent::timestampMs, Math::max));
+        }
+        return deletionsMs.getOrDefault(topic, 0L);
     }
 
     Optional<Write> writeOf(TopicPartition partition, ReplicaRecord record) {

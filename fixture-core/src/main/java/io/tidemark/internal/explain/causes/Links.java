@@ -46,6 +46,8 @@ final class Links {
     private final String checked;
 
     private final Set<String> existing;
+    /** The topics that have a partition without a leader. */
+    private final Set<String> offline;
 
     /** The clients that have written to each topic in this test. */
     private final Map<String, Set<String>> writers = new HashMap<>();
@@ -70,6 +72,10 @@ final class Links {
         this.failure = failure;
         checked = failure.symptom.topic();
         existing = facts.partitions.stream().map(PartitionState::topic).collect(Collectors.toSet());
+        offline = facts.partitions.stream()
+                .filter(state -> state.leader().isEmpty())
+                .map(PartitionState::topic)
+                .collect(Collectors.toSet());
         for (Write write : account.writes()) {
             String topic = write.partition().topic();
             if (failure.testStart.isBefore(write.when())) {
@@ -255,9 +261,7 @@ final class Links {
         return checked.isEmpty()
                 || includes(topic)
                 || !facts.isOfApplication(topic)
-                || (facts.partitions.stream()
-                                .anyMatch(state -> state.topic().equals(topic)
-                                        && state.leader().isEmpty())
+                || (offline.contains(topic)
                         && account.clients().values().stream()
                                 .anyMatch(client -> client.topics().contains(topic)));
     }

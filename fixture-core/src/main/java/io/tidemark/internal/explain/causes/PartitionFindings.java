@@ -6,6 +6,7 @@ import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaState;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,17 +22,26 @@ public final class PartitionFindings {
     private static final String MIN_ISR = "min.insync.replicas=";
     private static final int MOST_NAMES = 4;
 
-    private final CollectedEvidence evidence;
     private final TestTimeline timeline;
     /** By the end of the sentence about several partitions: their names, and the sentence about each one alone. */
     private final Map<String, Map<String, String>> byCause = new LinkedHashMap<>();
     /** The causes with which partitions still serve their clients. */
     private final Set<String> harmless = new HashSet<>();
 
+    /** The last event that has set {@code min.insync.replicas}, by its subject. */
+    private final Map<String, TimelineEvent> minIsrSettings = new HashMap<>();
+
+    private final List<Span> openTransactions;
+    private final boolean knowsAllTransactions;
+
     /** @param isShown selects the partitions */
     public PartitionFindings(CollectedEvidence evidence, Predicate<PartitionState> isShown) {
-        this.evidence = evidence;
+
         this.timeline = evidence.timeline();
+        this.openTransactions =
+                Span.in(timeline.events()).stream().filter(Span::isOpen).toList();
+        this.knowsAllTransactions = knowsAllTransactions(evidence);
+        timeline.events().forEach(this::noteMinIsr);
         for (PartitionState partition : new PartitionRanking(evidence).sorted()) {
             if (isShown.test(partition)) {
                 leader(partition);
@@ -146,13 +156,13 @@ public final class PartitionFindings {
         if (stable.isEmpty() || committed.isEmpty() || stable.getAsLong() >= committed.getAsLong()) {
             return;
         }
-        String who = Span.in(timeline.events()).stream()
-                .filter(span -> span.isOpen() && span.partitions().contains(partition.name()))
+        String who = openTransactions.stream()
+                .filter(span -> span.partitions().contains(partition.name()))
                 .map(span -> "transaction " + span.transactionalId() + ", " + span.state() + since(span.from())
                         + (span.state().equals("Ongoing") ? " and not committed" : ""))
                 .collect(Collectors.joining(" and "));
         if (who.isEmpty()) {
-            who = knowsAllTransactions() ? "records of a transaction that no coordinator has open" : "a transaction";
+            who = knowsAllTransactions ? "records of a transaction that no coordinator has open" : "a transaction";
         }
         String cause = ", held up by " + who;
         add(
@@ -163,7 +173,8 @@ public final class PartitionFindings {
     }
 
     /** Returns false if the events may lack a transaction, because the log of a coordinator was not read. */
-    private boolean knowsAllTransactions() {
+    private static boolean knowsAllTransactions(CollectedEvidence evidence) {
+        TestTimeline timeline = evidence.timeline();
         boolean hasEvents = timeline.events().stream().anyMatch(event -> event.kind() == Kind.TRANSACTION);
         return timeline.events().stream().noneMatch(Gaps::isGap)
                 && evidence.partitions().stream()
@@ -174,24 +185,23 @@ public final class PartitionFindings {
 
     /** Returns the event that has set {@code min.insync.replicas} of a topic, or else that of the brokers. */
     private @Nullable TimelineEvent minIsrSetting(String topic) {
-        TimelineEvent ofTopic = null;
-        TimelineEvent ofBrokers = null;
-        for (TimelineEvent event : timeline.events()) {
-            if (event.kind() == Kind.TOPIC
-                    && event.subject().equals(topic)
-                    && event.text().equals("deleted")) {
-                ofTopic = null;
-            } else if (event.kind() == Kind.CONFIG && event.text().startsWith(MIN_ISR)) {
-                // A config that was removed has the value "null".
-                TimelineEvent setting = event.text().matches(MIN_ISR + "\\d{1,9}") ? event : null;
-                if (event.subject().equals("topic [" + topic + "]")) {
-                    ofTopic = setting;
-                } else if (event.subject().equals(ConfigResource.brokerDefault().toString())) {
-                    ofBrokers = setting;
-                }
-            }
+        return minIsrSettings.getOrDefault(
+                subjectOf(topic),
+                minIsrSettings.get(ConfigResource.brokerDefault().toString()));
+    }
+
+    private void noteMinIsr(TimelineEvent event) {
+        if (event.kind() == Kind.TOPIC && event.text().equals("deleted")) {
+            minIsrSettings.remove(subjectOf(event.subject()));
+        } else if (event.kind() == Kind.CONFIG && event.text().startsWith(MIN_ISR)) {
+            // A config that was removed has the value "null".
+            minIsrSettings.compute(
+                    event.subject(), (subject, before) -> event.text().matches(MIN_ISR + "\\d{1,9}") ? event : null);
         }
-        return ofTopic == null ? ofBrokers : ofTopic;
+    }
+
+    private static String subjectOf(String topic) {
+        return "topic [" + topic + "]";
     }
 
     private static @Nullable TimelineEvent later(@Nullable TimelineEvent one, @Nullable TimelineEvent other) {

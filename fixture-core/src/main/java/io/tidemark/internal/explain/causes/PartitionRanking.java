@@ -3,8 +3,10 @@ package io.tidemark.internal.explain.causes;
 import io.tidemark.state.PartitionState;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Orders the partitions of the application's topics by how likely they explain a failure. Not thread-safe. */
 public final class PartitionRanking {
@@ -20,9 +22,18 @@ public final class PartitionRanking {
 
     private final CollectedEvidence evidence;
     private final Map<String, Rank> ranks = new HashMap<>();
+    /** The names of the partitions in which a group has a lag. */
+    private final Set<String> unread = new HashSet<>();
 
     public PartitionRanking(CollectedEvidence evidence) {
         this.evidence = evidence;
+        evidence.lags()
+                .values()
+                .forEach(lags -> lags.forEach((name, lag) -> {
+                    if (lag > 0) {
+                        unread.add(name);
+                    }
+                }));
     }
 
     public List<PartitionState> sorted() {
@@ -57,7 +68,7 @@ public final class PartitionRanking {
                 .equals(partition.logEndOffset(partition.leader().orElseThrow()))) {
             return Rank.HELD_BACK;
         }
-        if (evidence.lags().values().stream().anyMatch(lags -> lags.getOrDefault(partition.name(), 0L) > 0)) {
+        if (unread.contains(partition.name())) {
             return Rank.UNREAD;
         }
         return partition.isr().size() < partition.replicas().size() ? Rank.UNDER_REPLICATED : Rank.HEALTHY;

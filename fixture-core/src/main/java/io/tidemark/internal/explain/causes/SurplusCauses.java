@@ -1,6 +1,7 @@
 package io.tidemark.internal.explain.causes;
 
 import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.Commit;
@@ -13,6 +14,7 @@ import io.tidemark.state.TransactionOutcome;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -168,6 +170,8 @@ final class SurplusCauses {
     /** Many tests pass over old records, so these count only if the failure names one of them or has found too many. */
     Stream<Cause> leftovers() {
         When testStart = failure.testStart;
+        Map<TopicPartition, List<Delivery>> delivered =
+                failure.deliveries().collect(Collectors.groupingBy(Delivery::partition));
         return facts.applicationLogs().flatMap(log -> {
             long endOfOld = facts.writes(log.partition())
                     .filter(write -> write.isAcknowledged()
@@ -177,8 +181,7 @@ final class SurplusCauses {
                     .mapToLong(write -> write.baseOffset() + write.batch().recordCount())
                     .max()
                     .orElse(0);
-            return failure.deliveries()
-                    .filter(delivery -> delivery.partition().equals(log.partition()))
+            return delivered.getOrDefault(log.partition(), List.of()).stream()
                     .flatMap(delivery -> Stream.of(facts.valid(
                                     log.partition(), delivery.fromOffset(), Math.min(endOfOld, delivery.endOffset())))
                             .filter(old -> !old.isEmpty()

@@ -16,6 +16,7 @@ public final class TestTimeline {
 
     private final List<TimelineEvent> events;
     private final Map<Kind, List<TimelineEvent>> byKind;
+    private final Map<String, List<TimelineEvent>> bySubject;
 
     /** {@code Long.MIN_VALUE} if the start is not marked. All events are then the test's. */
     private final long testStartMs;
@@ -23,6 +24,7 @@ public final class TestTimeline {
     public TestTimeline(List<TimelineEvent> events) {
         this.events = List.copyOf(events);
         byKind = events.stream().collect(Collectors.groupingBy(TimelineEvent::kind));
+        bySubject = events.stream().collect(Collectors.groupingBy(TimelineEvent::subject));
         testStartMs = of(Kind.CONNECTION)
                 .filter(event ->
                         event.subject().equals(FaultLog.TEST) && event.text().equals(FaultLog.BEGINS))
@@ -53,9 +55,8 @@ public final class TestTimeline {
     /** Returns the events of some kinds that have this subject, in chronological order. */
     public List<TimelineEvent> about(String subject, Kind... kinds) {
         Set<Kind> wanted = Set.of(kinds);
-        return events.stream()
-                .filter(event ->
-                        wanted.contains(event.kind()) && event.subject().equals(subject))
+        return bySubject.getOrDefault(subject, List.of()).stream()
+                .filter(event -> wanted.contains(event.kind()))
                 .toList();
     }
 

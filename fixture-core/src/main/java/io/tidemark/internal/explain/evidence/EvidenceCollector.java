@@ -21,26 +21,19 @@ import io.tidemark.state.ClusterState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
-import io.tidemark.state.TransactionOutcome;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,16 +44,13 @@ public final class EvidenceCollector {
     /** The time of a test whose start is unknown. */
     private static final Duration WHOLE_LIFE = Duration.ofDays(10_000);
 
-    private static final int MOST_RECORDS = 2_000;
     private static final long MOST_BYTES = 8L << 20;
-    private static final int OBJECT_BYTES = 100;
 
     private final Cluster cluster;
     private final SortedMap<String, List<ReplicaRecord>> records = new TreeMap<>();
     private final SortedMap<String, SortedMap<String, Long>> lags = new TreeMap<>();
     private final Gaps gaps;
-    private final List<LeaderLog> logs = new ArrayList<>();
-    private long olderRecords;
+    private final Map<String, LeaderLog> logs = new HashMap<>();
 
     /** True if the states of the partitions are from an earlier moment than their logs. */
     private boolean isOfPast;
@@ -146,7 +136,7 @@ public final class EvidenceCollector {
         nodes = other.nodes;
         records.putAll(other.records);
         lags.putAll(other.lags);
-        logs.addAll(other.logs);
+        logs.putAll(other.logs);
         gaps.addAll(other.gaps);
     }
 
@@ -188,7 +178,7 @@ public final class EvidenceCollector {
                                 .orElseGet(() -> Symptom.of(trace.text()));
                         CauseSearch search = new CauseSearch(cluster, moment, start, symptom, gaps);
                         return assertion.isEmpty()
-                                ? search.causes(events, timeline, logs, nodes, endMs)
+                                ? search.causes(events, timeline, List.copyOf(logs.values()), nodes, endMs)
                                 : findingsAt(moment, events, search, trace);
                     },
                     List.of()));
@@ -230,7 +220,7 @@ public final class EvidenceCollector {
         EvidenceCollector then = new EvidenceCollector(cluster, gaps);
         then.isOfPast = true;
         then.readRecords(moment.partitions(), CommitEvent.latest(events));
-        events.addAll(search.causes(events, timeline, then.logs, nodes, timeMs));
+        events.addAll(search.causes(events, timeline, List.copyOf(then.logs.values()), nodes, timeMs));
         events.addAll(gaps.asEvents(timeMs));
         return search.findings(then.evidenceOf("", "", events, moment.partitions(), trace));
     }
@@ -251,88 +241,47 @@ public final class EvidenceCollector {
                         partition.logEndOffset(partition.leader().getAsInt()).orElse(1) > 0)
                 .count();
         long mostBytes = MOST_BYTES / Math.max(1, written);
+        if (kept == null && !readable.isEmpty()) {
+            gaps.read(
+                    "the writes that are under way",
+                    () -> {
+                        ClusterAccount.settle(cluster, readable);
+                        return true;
+                    },
+                    false);
+        }
+        Map<String, Map<String, Long>> byPartition = new HashMap<>();
+        committed.forEach((group, offsets) -> offsets.forEach((name, offset) ->
+                byPartition.computeIfAbsent(name, first -> new HashMap<>()).put(group, offset)));
+        long olderRecords = 0;
+        boolean isEstimate = false;
         for (PartitionState partition : readable) {
-            records.put(
-                    partition.name(),
-                    gaps.read(
-                            "the records of " + partition.name(),
-                            () -> scan(partition, committed, mostBytes),
-                            List.of()));
+            String name = partition.name();
+            Map<String, Long> offsets = byPartition.getOrDefault(name, Map.of());
+            LogSummary summary = gaps.read(
+                            "the records of " + name,
+                            () -> Optional.of(summaryOf(partition, offsets.values(), mostBytes)),
+                            Optional.<LogSummary>empty())
+                    .orElse(null);
+            records.put(name, summary == null ? List.of() : summary.log().records());
+            if (summary != null) {
+                logs.put(name, summary.log());
+                offsets.forEach((group, offset) -> lags.computeIfAbsent(group, first -> new TreeMap<>())
+                        .put(name, summary.lags().getOrDefault(offset, 0L)));
+                olderRecords += summary.olderRecords();
+                isEstimate |= summary.isEstimate();
+            }
         }
         if (olderRecords > 0 && !isOfPast) {
-            gaps.add(olderRecords + " older records: it keeps " + MOST_RECORDS + " of a partition, and "
-                    + (MOST_BYTES >> 20) + " MiB in all");
+            gaps.add((isEstimate ? "up to " : "") + olderRecords + " older records: it keeps " + LogSummary.MAX_RECORDS
+                    + " of a partition, and " + (MOST_BYTES >> 20) + " MiB in all");
         }
     }
 
-    /** Counts the lags of a partition, and returns its newest records. */
-    private List<ReplicaRecord> scan(
-            PartitionState partition, Map<String, Map<String, Long>> committed, long mostBytes) {
-        Map<String, Long> offsets = new HashMap<>();
-        committed.forEach((group, all) ->
-                Optional.ofNullable(all.get(partition.name())).ifPresent(offset -> offsets.put(group, offset)));
-        Map<String, Long> unread = new HashMap<>();
-        Deque<ReplicaRecord> newest = new ArrayDeque<>();
-        AtomicLong bytes = new AtomicLong();
-        AtomicLong knownFromOffset = new AtomicLong(
-                keptLog(partition).map(LeaderLog::knownFromOffset).orElse(0L));
-        forEachRecord(partition, record -> {
-            offsets.forEach((group, offset) -> unread.merge(group, partition.lag(List.of(record), offset), Long::sum));
-            newest.addLast(record);
-            bytes.addAndGet(bytesOf(record));
-            while (newest.size() > MOST_RECORDS || bytes.get() > mostBytes) {
-                knownFromOffset.set(newest.getFirst().offset() + 1);
-                bytes.addAndGet(-bytesOf(newest.removeFirst()));
-                olderRecords++;
-            }
-        });
-        offsets.keySet().forEach(group -> lags.computeIfAbsent(group, name -> new TreeMap<>())
-                .put(partition.name(), unread.getOrDefault(group, 0L)));
-        List<ReplicaRecord> found = List.copyOf(newest);
-        logs.add(new LeaderLog(partition, found, knownFromOffset.get()));
-        return found;
-    }
-
-    private Optional<LeaderLog> keptLog(PartitionState state) {
-        return Stream.ofNullable(kept)
-                .flatMap(earlier -> earlier.logs.stream())
-                .filter(log -> log.state().name().equals(state.name()))
-                .findFirst();
-    }
-
-    /** For an earlier state, leaves out later records, and opens the transaction again that held the last stable offset back. */
-    private void forEachRecord(PartitionState state, Consumer<ReplicaRecord> action) {
-        int leader = state.leader().getAsInt();
-        long endOffset = isOfPast ? state.logEndOffset(leader).orElse(Long.MAX_VALUE) : Long.MAX_VALUE;
-        long stableOffset = isOfPast ? state.lastStableOffset().orElse(-1) : -1;
-        Set<Long> openProducers = new HashSet<>();
-        Consumer<ReplicaRecord> asItWas = record -> {
-            if (record.offset() == stableOffset && record.transactionOutcome() != TransactionOutcome.PLAIN) {
-                openProducers.add(record.producerId());
-            }
-            if (record.offset() < endOffset) {
-                action.accept(
-                        openProducers.contains(record.producerId())
-                                ? record.withOutcome(TransactionOutcome.OPEN)
-                                : record);
-            }
-        };
-        if (kept == null) {
-            cluster.partition(state.topic(), state.partition()).forEachRecordOn(leader, asItWas);
-        } else {
-            keptLog(state).ifPresent(log -> log.records().forEach(asItWas));
-        }
-    }
-
-    private static long bytesOf(ReplicaRecord record) {
-        long bytes = bytesOf(record.key()) + bytesOf(record.value());
-        for (ReplicaRecord.Header header : record.headers()) {
-            bytes += header.name().length() + bytesOf(header.value());
-        }
-        return bytes;
-    }
-
-    private static long bytesOf(byte @Nullable [] data) {
-        return OBJECT_BYTES + (data == null ? 0L : data.length);
+    private LogSummary summaryOf(PartitionState state, Collection<Long> committed, long maxBytes) {
+        return kept == null
+                ? LogSummary.of(state, ClusterAccount.logOf(cluster, state), isOfPast, committed, maxBytes)
+                : LogSummary.ofPast(
+                        state, kept.logs.getOrDefault(state.name(), new LeaderLog(state, List.of(), 0)), committed);
     }
 }

@@ -181,10 +181,11 @@ final class Lane {
     private void commits(DoubleUnaryOperator y) {
         double toldX = Double.NEGATIVE_INFINITY;
         double toldY = Double.NEGATIVE_INFINITY;
-        for (CommitEvent commit : CommitEvent.in(timeline.events())) {
-            if (!commit.partition().equals(partition.name())) {
-                continue;
-            }
+        String ending = " of " + partition.name();
+        for (CommitEvent commit : CommitEvent.in(timeline.of(Kind.OFFSET)
+                .filter(event -> event.text().endsWith(ending))
+                .toList())) {
+
             double at = x(commit.event());
             double height = y.applyAsDouble(commit.offset());
             diamond(at, height, timeline.line(commit.event()));
