@@ -31,6 +31,10 @@ final class Bench {
         return size;
     }
 
+    BackendType backend() {
+        return series.backend();
+    }
+
     /** Returns a builder with the backend of the series. */
     Cluster.Builder cluster() {
         return Cluster.builder().backend(series.backend());

@@ -44,6 +44,15 @@ final class Orders {
 
     /** Reads the committed records of a topic with a new consumer that is tuned for this job and joins no group. */
     static void read(Cluster cluster, String topic, Consumer<ConsumerRecord<String, String>> take) {
+        read(cluster, topic, Map.of(), take);
+    }
+
+    /** @param starts the offsets at which it begins in some partitions */
+    static void read(
+            Cluster cluster,
+            String topic,
+            Map<TopicPartition, Long> starts,
+            Consumer<ConsumerRecord<String, String>> take) {
         Map<String, String> config = Map.of(
                 "enable.auto.commit", "false",
                 "isolation.level", "read_committed",
@@ -55,6 +64,7 @@ final class Orders {
                     .toList();
             consumer.assign(all);
             consumer.seekToBeginning(all);
+            starts.forEach(consumer::seek);
             Map<TopicPartition, Long> ends = consumer.endOffsets(all);
             while (ends.entrySet().stream().anyMatch(end -> consumer.position(end.getKey()) < end.getValue())) {
                 consumer.poll(Duration.ofMillis(20)).forEach(take);
