@@ -19,7 +19,7 @@ import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Readiness;
 import io.tidemark.internal.nodes.node.RepeatedCall.Answer;
 import io.tidemark.internal.observe.inspection.CoordinatorRequests;
-import io.tidemark.internal.observe.inspection.GroupInspection;
+import io.tidemark.internal.observe.inspection.GroupSurvey;
 import io.tidemark.internal.observe.inspection.ShareGroupInspection;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.GroupState.Member;
@@ -121,8 +121,7 @@ public final class ClusterGroups {
     private List<Disconnected> disconnected() {
         Set<String> connected = cluster.journal().connectedClients();
         ClusterView view = cluster.members().viewOfMetadata();
-        return GroupInspection.ids(cluster.members()).stream()
-                .flatMap(groupId -> GroupInspection.of(cluster.members(), view, groupId).stream())
+        return GroupSurvey.states(cluster.members(), view).stream()
                 .map(group -> new Disconnected(
                         group,
                         group.members().stream()

@@ -5,7 +5,6 @@ import io.tidemark.clients.LocalClients;
 import io.tidemark.internal.observe.inspection.CoordinatorRequests;
 import io.tidemark.internal.observe.inspection.LostMarkers;
 import io.tidemark.internal.observe.inspection.ReadableLog;
-import io.tidemark.internal.observe.inspection.Selection;
 import io.tidemark.internal.observe.quiet.Backlog;
 import io.tidemark.internal.observe.quiet.ExtraWaits;
 import io.tidemark.internal.observe.quiet.HeldInput;
@@ -16,7 +15,6 @@ import io.tidemark.internal.observe.quiet.ProcessingProof;
 import io.tidemark.internal.observe.quiet.ProofScope;
 import io.tidemark.internal.observe.quiet.QuietCheck;
 import io.tidemark.internal.observe.quiet.TestScope;
-import io.tidemark.state.GroupState;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.TransactionSnapshot;
 import java.util.List;
@@ -122,31 +120,25 @@ public final class ClusterWork {
     }
 
     /**
-     * Returns the lag of a group in those of its partitions whose names are accepted.
+     * Returns the lag of a group in those of its partitions whose names are accepted; empty if no running broker knows the group.
      *
      * @throws IllegalStateException if it is not known now
      */
-    public static Backlog backlog(Cluster cluster, GroupState group, Predicate<String> partitions) {
-        if (group.type().equals(GroupState.SHARE)) {
-            cluster.settling().await(Selection.all());
-        } else {
-            group.committed().keySet().stream()
-                    .filter(partitions)
-                    .map(name -> name.substring(0, name.lastIndexOf('-')))
-                    .distinct()
-                    .forEach(topic -> cluster.settling().await(Selection.topic(topic)));
-        }
-        return Backlog.of(
-                cluster.members(),
-                ClusterAccount.of(cluster),
-                group,
-                partitions,
-                cluster.group(group.groupId())::lagFrom);
+    public static Optional<Backlog> backlog(GroupHandle group, Predicate<String> partitions) {
+        Cluster cluster = group.cluster();
+        return group.subscribedIfPresent()
+                .map(found -> Backlog.of(
+                        cluster.members(),
+                        cluster.settling(),
+                        () -> ClusterAccount.of(cluster),
+                        found,
+                        partitions,
+                        group::lagFrom));
     }
 
     /** See {@link CoordinatorRequests#coordinatorEpoch}. */
     public static OptionalInt coordinatorEpoch(Cluster cluster, String topic, String id) {
-        return CoordinatorRequests.coordinatorEpoch(cluster.members().view(), topic, id);
+        return CoordinatorRequests.coordinatorEpoch(cluster.members().view(topic, -1), topic, id);
     }
 
     /**
@@ -169,7 +161,7 @@ public final class ClusterWork {
                 output,
                 selected != null,
                 when -> test == null || when.nanos() - test.startNanos >= 0,
-                partition -> test == null ? record -> true : test.start().isLaterIn(partition),
+                (partition, log) -> test == null ? log : test.start().laterIn(partition, log),
                 extraWaits(cluster).of(inputs, output));
         return ProcessingProof.obstacles(
                 cluster.members(), () -> ClusterAccount.of(cluster), localClients(cluster), scope);

@@ -3,28 +3,35 @@ package io.tidemark;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Readiness;
 import io.tidemark.internal.observe.inspection.GroupInspection;
+import io.tidemark.internal.observe.inspection.PartitionInspection;
 import io.tidemark.internal.observe.inspection.ReadPositions;
 import io.tidemark.internal.observe.inspection.Selection;
 import io.tidemark.internal.observe.inspection.ShareGroupInspection;
 import io.tidemark.internal.observe.inspection.StreamsGroupInspection;
+import io.tidemark.internal.observe.inspection.SubscribedGroup;
 import io.tidemark.internal.observe.timeline.GroupTimeline;
 import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.internal.support.names.MissingName;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.OffsetCommit;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.StreamsGroupState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -77,14 +84,24 @@ public final class GroupHandle {
 
     /** Returns the current state of the group, or an empty result if no running broker knows it. */
     public Optional<GroupState> snapshotIfPresent() {
-        ClusterView view = cluster.settling().await(Selection.storing(InternalTopics.CONSUMER_OFFSETS, groupId));
-        return GroupInspection.of(cluster.members(), view, groupId);
+        return GroupInspection.of(cluster.members(), settle(), groupId);
     }
 
-    /** Returns the partition that stores the group, if there is one, when its load and its markers are no longer under way. */
-    private List<PartitionState> settle() {
-        Selection stored = Selection.storing(InternalTopics.CONSUMER_OFFSETS, groupId);
-        return stored.in(cluster.settling().await(stored));
+    Optional<SubscribedGroup> subscribedIfPresent() {
+        return GroupInspection.subscribed(cluster.members(), settle(), groupId);
+    }
+
+    /** Returns a view in which the load and the markers of the partition that stores the group are no longer under way. */
+    private ClusterView settle() {
+        return cluster.settling().await(stored());
+    }
+
+    private Selection stored() {
+        return Selection.storing(InternalTopics.CONSUMER_OFFSETS, groupId);
+    }
+
+    private PartitionInspection inspection(PartitionState partition) {
+        return new PartitionInspection(cluster.members(), new TopicPartition(partition.topic(), partition.partition()));
     }
 
     /**
@@ -93,8 +110,10 @@ public final class GroupHandle {
      * for a group that only has committed offsets.
      */
     public OptionalInt generation() {
-        settle();
-        return GroupTimeline.generation(cluster.members(), groupId);
+        return stored().in(settle()).stream()
+                .map(partition -> GroupTimeline.generation(inspection(partition).readable(partition, false), groupId))
+                .findFirst()
+                .orElse(OptionalInt.empty());
     }
 
     /**
@@ -126,14 +145,26 @@ public final class GroupHandle {
             });
             return lag;
         }
-        group.committed().forEach((name, offset) -> lag.put(name, lagFrom(name, offset)));
+        ClusterView view =
+                cluster.settling().await(Selection.named(group.committed().keySet()));
+        group.committed().forEach((name, offset) -> lag.put(name, lagFrom(view, name, offset)));
         return lag;
     }
 
-    long lagFrom(String partitionName, long offset) {
-        int dash = partitionName.lastIndexOf('-');
-        return cluster.partition(partitionName.substring(0, dash), Integer.parseInt(partitionName.substring(dash + 1)))
-                .lagFrom(offset);
+    /** @param view one in which the partition has settled */
+    long lagFrom(ClusterView view, String partitionName, long offset) {
+        PartitionState partition = view.partitionNamed(partitionName);
+        if (partition == null) {
+            // This throws the reason.
+            int dash = partitionName.lastIndexOf('-');
+            partition = view.partition(
+                    partitionName.substring(0, dash), Integer.parseInt(partitionName.substring(dash + 1)));
+        }
+        PartitionState readable = cluster.settling().readable(partition);
+        OptionalLong end = readable.highWatermark();
+        return end.isPresent() && end.getAsLong() <= offset
+                ? 0
+                : inspection(partition).lagFrom(readable, offset);
     }
 
     /**
@@ -183,15 +214,14 @@ public final class GroupHandle {
      * They are read from the files of {@code __consumer_offsets}; empty while the partition has no leader.
      */
     public List<OffsetCommit> commits() {
-        return settle().stream()
-                .filter(partition -> partition.leader().isPresent())
-                .flatMap(partition -> GroupTimeline.commits(
-                        groupId,
-                        partition.name(),
-                        cluster.partition(partition.topic(), partition.partition())
-                                .recordsOn(partition.leader().getAsInt()))
-                        .stream())
-                .toList();
+        List<OffsetCommit> commits = new ArrayList<>();
+        for (PartitionState partition : stored().in(settle())) {
+            String where = partition.name();
+            partition.leader().ifPresent(leader -> inspection(partition)
+                    .on(leader, partition)
+                    .forEach(record -> commits.addAll(GroupTimeline.commits(groupId, where, List.of(record)))));
+        }
+        return Collections.unmodifiableList(commits);
     }
 
     /**
@@ -205,7 +235,7 @@ public final class GroupHandle {
                 () -> missing(group -> group.state().equals(GroupState.STABLE)
                         && group.members().size() == members),
                 "Group " + groupId + " is not stable with " + members + " members",
-                timeout.toMillis());
+                Deadline.capped(timeout).toMillis());
     }
 
     /**
@@ -228,7 +258,7 @@ public final class GroupHandle {
                 cluster.members(),
                 () -> missing(group -> isAssigned(group, partitions)),
                 "Not every partition of " + topic + " is assigned to a member of group " + groupId,
-                timeout.toMillis());
+                Deadline.capped(timeout).toMillis());
         if (cluster.running().control().capabilities().contains(Capability.REQUEST_FAULTS)) {
             try {
                 awaitReading(
@@ -272,7 +302,7 @@ public final class GroupHandle {
                                     .toList()
                             : List.of("it is " + group)),
                     "Group " + groupId + " does not read every partition of " + topic,
-                    timeout.toMillis());
+                    Deadline.capped(timeout).toMillis());
         }
     }
 
@@ -288,22 +318,22 @@ public final class GroupHandle {
                 () -> missing(
                         group -> Objects.requireNonNullElse(group.committed().get(name), -1L) >= offset),
                 "Group " + groupId + " has not committed " + offset + " of " + name,
-                timeout.toMillis());
+                Deadline.capped(timeout).toMillis());
     }
 
     private boolean isAssigned(GroupState group, List<PartitionHandle> partitions) {
         if (!group.state().equals(GroupState.STABLE)) {
             return false;
         }
+        Set<String> assigned = Set.copyOf(group.assigned());
         if (!group.type().equals(GroupState.STREAMS)) {
-            return group.assigned()
-                    .containsAll(
-                            partitions.stream().map(PartitionHandle::toString).toList());
+            return assigned.containsAll(
+                    partitions.stream().map(PartitionHandle::toString).toList());
         }
         List<String> readers = streams().readersOf(partitions.get(0).topic());
         return !readers.isEmpty()
                 && partitions.stream().allMatch(partition -> readers.stream()
-                        .allMatch(id -> group.assigned().contains(id + "_" + partition.partition())));
+                        .allMatch(id -> assigned.contains(id + "_" + partition.partition())));
     }
 
     private KnownNames groups() {

@@ -8,6 +8,7 @@ import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Readiness;
 import io.tidemark.internal.observe.inspection.PartitionInspection;
 import io.tidemark.internal.observe.inspection.Selection;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ProducerState;
 import io.tidemark.state.ReplicaRecord;
@@ -285,7 +286,7 @@ public final class PartitionHandle {
                         .map(state -> state.isr().equals(wanted) ? List.<String>of() : List.of("it is " + state))
                         .orElse(List.of("the partition itself")),
                 "The ISR of " + this + " is not " + wanted,
-                timeout.toMillis());
+                Deadline.capped(timeout).toMillis());
     }
 
     /**
@@ -329,15 +330,6 @@ public final class PartitionHandle {
 
     PartitionInspection inspection() {
         return inspection;
-    }
-
-    private PartitionState readable() {
-        return cluster.settling().readable(snapshot());
-    }
-
-    /** Returns the number of records that a group with the given committed offset still has to read. */
-    long lagFrom(long committedOffset) {
-        return inspection.lagFrom(readable(), committedOffset);
     }
 
     TopicPartition topicPartition() {

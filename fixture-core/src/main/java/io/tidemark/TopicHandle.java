@@ -9,6 +9,7 @@ import io.tidemark.internal.observe.inspection.ReadableLog;
 import io.tidemark.internal.observe.inspection.Selection;
 import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.internal.support.names.MissingName;
+import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
@@ -49,7 +50,8 @@ public final class TopicHandle {
 
     /** Returns true if the topic exists according to the newest metadata of the cluster. */
     public boolean exists() {
-        return !states(cluster.view()).isEmpty();
+        // Unlike hasTopic, this throws if no node answers.
+        return cluster.members().view(name, 0).partitionOrNull(name, 0) != null;
     }
 
     /**
@@ -59,7 +61,7 @@ public final class TopicHandle {
      * @param metadataOffset the {@link PartitionState#metadataOffset()} at which the topic existed
      */
     public boolean isDeletedSince(long metadataOffset) {
-        return cluster.view().isDeletedSince(metadataOffset, name);
+        return cluster.members().viewOfMetadata().isDeletedSince(metadataOffset, name);
     }
 
     /** Returns a handle for a partition. The partition need not exist. */
@@ -155,7 +157,7 @@ public final class TopicHandle {
                 cluster.members(),
                 () -> exists() ? Readiness.missing(cluster.view(), running, List.of(name)) : List.of(itself),
                 "Topic " + name + " is not settled",
-                timeout.toMillis());
+                Deadline.capped(timeout).toMillis());
     }
 
     private List<PartitionState> states(ClusterView view) {

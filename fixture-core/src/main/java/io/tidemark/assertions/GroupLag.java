@@ -5,7 +5,6 @@ import io.tidemark.GroupHandle;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.internal.nodes.account.Mismatch;
-import io.tidemark.internal.observe.quiet.Backlog;
 import io.tidemark.internal.observe.timeline.Period;
 import io.tidemark.state.GroupState;
 import java.util.List;
@@ -70,24 +69,22 @@ final class GroupLag {
 
     /** Returns the lag in those of the group's partitions whose names are accepted. */
     static Subject<Lag> of(GroupHandle group, Predicate<String> partitions) {
-        return Subject.of(group, () -> group.snapshotIfPresent().map(state -> read(group, state, partitions)))
+        return Subject.of(group, () -> ClusterWork.backlog(group, partitions)
+                        .map(backlog -> new Lag(backlog.group(), backlog.records(), backlog.behindLostCommits())))
                 .recalling(GroupLag::between);
-    }
-
-    private static Lag read(GroupHandle group, GroupState state, Predicate<String> partitions) {
-        Backlog backlog = ClusterWork.backlog(group.cluster(), state, partitions);
-        return new Lag(state, backlog.records(), backlog.behindLostCommits());
     }
 
     /** A record adds to the lag before the group can commit it, so each partition with a new one had another lag. */
     private static List<Lag> between(Period period, Lag first, Lag last) {
         SortedMap<String, Long> higher = new TreeMap<>(first.by());
-        first.by()
-                .forEach((name, lag) -> period.forEachNewRecord(name, record -> {
-                    if (record.offset() >= first.state().committed().getOrDefault(name, 0L)) {
-                        higher.put(name, lag + 1);
-                    }
-                }));
+        first.by().forEach((name, lag) -> {
+            if (period.newRecords(name)
+                            .from(first.state().committed().getOrDefault(name, 0L))
+                            .count()
+                    > 0) {
+                higher.put(name, lag + 1);
+            }
+        });
         return List.of(new Lag(first.state(), higher, first.behindLostCommits()));
     }
 }

@@ -77,7 +77,7 @@ public record GroupState(
         /** Returns the partitions that the member still has and must revoke, because another member gets them. */
         public List<String> pendingRevocation() {
             return assigned.stream()
-                    .filter(partition -> !target.contains(partition))
+                    .filter(partition -> Collections.binarySearch(target, partition) < 0)
                     .toList();
         }
 

@@ -123,7 +123,8 @@ public record PartitionState(
 
     /** Returns the replica on a broker, or null if that broker has none. */
     public @Nullable ReplicaState replica(int brokerId) {
-        for (ReplicaState replica : replicas) {
+        for (int index = 0; index < replicas.size(); index++) {
+            ReplicaState replica = replicas.get(index);
             if (replica.brokerId() == brokerId) {
                 return replica;
             }

@@ -41,7 +41,8 @@ public record Account(
     }
 
     public ClientProfile client(String clientId) {
-        return clients.getOrDefault(clientId, new ClientProfile(clientId, now));
+        ClientProfile known = clients.get(clientId);
+        return known != null ? known : new ClientProfile(clientId, now);
     }
 
     public Stream<Milestone> milestones(Milestone.Type type) {

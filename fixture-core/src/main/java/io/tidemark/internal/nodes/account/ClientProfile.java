@@ -123,11 +123,9 @@ public final class ClientProfile {
         copy.neededBrokers.addAll(neededBrokers);
         copy.lastRequests.putAll(lastRequests);
         fetchedLogs.copyTo(copy.fetchedLogs);
-        askedCommits.toMap().forEach(copy.askedCommits::put);
+        askedCommits.copyTo(copy.askedCommits);
         copy.owesSplitBatch = owesSplitBatch;
-        for (Long nanos : injections.toMap().keySet()) {
-            copy.injections.put(nanos, true);
-        }
+        injections.copyTo(copy.injections);
         if (shareBook != null) {
             copy.shareSteps = shareBook.steps.values();
             copy.hasAllShareSteps = shareBook.steps.isComplete();

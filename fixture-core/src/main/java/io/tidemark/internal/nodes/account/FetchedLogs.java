@@ -4,6 +4,8 @@ import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps which log a client has fetched under the name of a partition, and when. An offset names another record after the topic
@@ -15,6 +17,9 @@ final class FetchedLogs {
 
     private final Newest<TopicPartition, List<Log>> logs = new Newest<>(MAX_ENTRIES, List::size);
     private final Newest<TopicPartition, When> lastEmpty = new Newest<>(MAX_ENTRIES);
+
+    /** The last topic id that was compared, with its text. The next partition is usually of the same topic. */
+    private Map.@Nullable Entry<Uuid, String> lastText;
 
     /** An older client sends {@link Uuid#ZERO} for the topic, and some clients send -1 for the epoch. */
     private record Log(When since, Uuid topicId, int leaderEpoch) {}
@@ -49,15 +54,24 @@ final class FetchedLogs {
         When emptied = lastEmpty.get(partition);
         boolean isOtherTopic = fetched.topicId().equals(Uuid.ZERO)
                 ? emptied != null && when.isBefore(emptied)
-                : !fetched.topicId().toString().equals(topicId);
+                : !textOf(fetched.topicId()).equals(topicId);
         if (isOtherTopic) {
             return -1;
         }
         return fetched.leaderEpoch() < 0 ? Integer.MAX_VALUE : fetched.leaderEpoch();
     }
 
+    private String textOf(Uuid topicId) {
+        Map.Entry<Uuid, String> last = lastText;
+        if (last == null || !last.getKey().equals(topicId)) {
+            last = Map.entry(topicId, topicId.toString());
+            lastText = last;
+        }
+        return last.getValue();
+    }
+
     void copyTo(FetchedLogs copy) {
-        logs.toMap().forEach(copy.logs::put);
-        lastEmpty.toMap().forEach(copy.lastEmpty::put);
+        logs.copyTo(copy.logs);
+        lastEmpty.copyTo(copy.lastEmpty);
     }
 }

@@ -65,6 +65,12 @@ final class Newest<K, V> {
         isComplete = true;
     }
 
+    /** Gives an empty map with the same limit all entries. */
+    void copyTo(Newest<K, V> empty) {
+        empty.entries.putAll(entries);
+        empty.weight = weight;
+    }
+
     boolean isComplete() {
         return isComplete;
     }

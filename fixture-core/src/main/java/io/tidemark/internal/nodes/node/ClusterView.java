@@ -53,6 +53,8 @@ public final class ClusterView {
     /** The partitions of the topics that were asked for so far. */
     private final Map<String, List<PartitionState>> byTopic = new ConcurrentHashMap<>();
 
+    private final Map<String, PartitionState> byName = new ConcurrentHashMap<>();
+
     private ClusterView(
             TakeSnapshot wanted,
             SortedMap<Integer, NodeState> states,
@@ -190,20 +192,34 @@ public final class ClusterView {
         if (image == null || registration == null) {
             return null;
         }
-        List<PartitionState> known = byTopic.get(topic);
-        return known != null && partition < known.size() && known.get(partition).partition() == partition
-                ? known.get(partition)
-                : states(image, Map.of(partition, registration)).get(0);
+        return states(image, Map.of(partition, registration)).get(0);
     }
 
     /** Returns the partition with a name such as {@code orders-0}; null if there is none, or no node answered. */
     public @Nullable PartitionState partitionNamed(String name) {
+        PartitionState partition = byName.get(name);
+        if (partition == null) {
+            partition = find(name);
+            if (partition != null) {
+                byName.put(name, partition);
+            }
+        }
+        return partition;
+    }
+
+    private @Nullable PartitionState find(String name) {
         int dash = name.lastIndexOf('-');
         if (metadata == null || dash < 0) {
             return null;
         }
         try {
-            return partitionOrNull(name.substring(0, dash), Integer.parseInt(name, dash + 1, name.length(), 10));
+            String topic = name.substring(0, dash);
+            int number = Integer.parseInt(name, dash + 1, name.length(), 10);
+            // A caller with names usually wants most partitions of their topics.
+            List<PartitionState> all = wanted.partition() < 0 ? partitionsOf(topic) : List.of();
+            return number < all.size() && all.get(number).partition() == number
+                    ? all.get(number)
+                    : partitionOrNull(topic, number);
         } catch (NumberFormatException e) {
             // The tasks of a streams group have other names.
             return null;
@@ -239,11 +255,14 @@ public final class ClusterView {
     }
 
     public List<PartitionState> partitions() {
+        return partitionsOf(allTopics());
+    }
+
+    /** Returns the partitions of those of the topics that exist, sorted by topic name. */
+    public List<PartitionState> partitionsOf(Collection<String> topics) {
         List<PartitionState> all = new ArrayList<>();
-        if (metadata != null) {
-            for (String topic : metadata.topics().keySet()) {
-                all.addAll(partitionsOf(topic));
-            }
+        for (String topic : new TreeSet<>(topics)) {
+            all.addAll(partitionsOf(topic));
         }
         return all;
     }

@@ -4,11 +4,25 @@ import io.tidemark.state.GroupState;
 import io.tidemark.state.GroupState.Epochs;
 import io.tidemark.state.GroupState.Member;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The part of a group's state that its coordinator describes with an API of the group's own type. */
-record GroupDescription(String type, @Nullable Epochs epochs, String state, String protocol, List<Member> members) {
+/**
+ * The part of a group's state that its coordinator describes with an API of the group's own type.
+ *
+ * @param subscribes see {@link SubscribedGroup}
+ * @param topics reads the subscriptions of the members
+ */
+record GroupDescription(
+        String type,
+        @Nullable Epochs epochs,
+        String state,
+        String protocol,
+        List<Member> members,
+        boolean subscribes,
+        Supplier<Set<String>> topics) {
     GroupState with(String groupId, int coordinatorId, SortedMap<String, Long> committed) {
         return new GroupState(groupId, coordinatorId, type, epochs, state, protocol, members, committed);
     }

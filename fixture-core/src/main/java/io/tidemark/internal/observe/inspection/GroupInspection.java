@@ -21,12 +21,17 @@ import io.tidemark.state.GroupState;
 import io.tidemark.state.GroupState.Epochs;
 import io.tidemark.state.GroupState.Member;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /** Reads the state of groups through the brokers' request routers, which needs no client and creates no topic. */
 public final class GroupInspection {
@@ -37,18 +42,36 @@ public final class GroupInspection {
 
     private GroupInspection() {}
 
-    /** Returns the state of a group from a broker that acts as its coordinator. The real coordinator is asked first. */
-    public static Optional<GroupState> of(ClusterNodes nodes, String groupId) {
-        return of(nodes, nodes.viewOfMetadata(), groupId);
+    /** A group that a broker has described, and the error with which it has answered for its offsets. */
+    record Found(GroupState state, GroupDescription description, Map<String, Integer> leaderEpochs, ErrorCode error) {
+        SubscribedGroup subscribed() {
+            return new SubscribedGroup(state, description.topics().get(), description.subscribes(), leaderEpochs);
+        }
     }
 
-    /** @param view tells the real coordinator */
+    /**
+     * Returns the state of a group from a broker that acts as its coordinator. The real coordinator is asked first.
+     *
+     * @param view tells the real coordinator
+     */
     public static Optional<GroupState> of(ClusterNodes nodes, ClusterView view, String groupId) {
+        return find(nodes, view, groupId).map(Found::state);
+    }
+
+    /** Returns the same group as {@link #of(ClusterNodes, ClusterView, String)} with its subscriptions. */
+    public static Optional<SubscribedGroup> subscribed(ClusterNodes nodes, ClusterView view, String groupId) {
+        return find(nodes, view, groupId)
+                .filter(found -> found.error() == ErrorCode.NONE)
+                .map(Found::subscribed);
+    }
+
+    private static Optional<Found> find(ClusterNodes nodes, ClusterView view, String groupId) {
         for (Node broker :
                 CoordinatorRequests.coordinatorFirst(nodes, view, InternalTopics.CONSUMER_OFFSETS, groupId)) {
-            Optional<GroupState> group = on(broker, groupId);
-            if (group.isPresent()) {
-                return group;
+            for (Found found : on(broker, List.of(groupId))) {
+                if (!found.error().isRetriable()) {
+                    return Optional.of(found);
+                }
             }
         }
         return Optional.empty();
@@ -67,44 +90,80 @@ public final class GroupInspection {
                 .toList();
     }
 
-    private static Optional<GroupState> on(Node broker, String groupId) {
-        Optional<GroupDescription> found = consumerGroup(broker, groupId)
-                .or(() -> ShareGroupInspection.describe(broker, groupId))
-                .or(() -> StreamsGroupInspection.describe(broker, groupId))
-                .or(() -> classicGroup(broker, groupId));
-        if (found.isPresent() && found.get().type().equals(GroupState.SHARE)) {
-            // It has no committed offsets.
-            return Optional.of(found.get().with(groupId, broker.id(), new TreeMap<>()));
+    /** Returns those of the groups that a broker answers for, with one request for each type of group and one for all offsets. */
+    static List<Found> on(Node broker, List<String> groupIds) {
+        Map<String, GroupDescription> described = describe(broker, groupIds);
+        List<Found> found = new ArrayList<>();
+        OffsetFetchRequest request = new OffsetFetchRequest();
+        described.forEach((id, group) -> {
+            if (group.type().equals(GroupState.SHARE)) {
+                // It has no committed offsets.
+                found.add(new Found(group.with(id, broker.id(), new TreeMap<>()), group, Map.of(), ErrorCode.NONE));
+            } else {
+                request.groups()
+                        .add(new OffsetFetchRequestGroup().setGroupId(id).setTopics(null));
+            }
+        });
+        OffsetFetchResponse response = request.groups().isEmpty()
+                ? null
+                : CoordinatorRequests.ask(broker, request, OffsetFetchResponse.class, TIMEOUT_MS);
+        if (response != null) {
+            response.groups()
+                    .forEach(offsets ->
+                            found.add(with(Objects.requireNonNull(described.get(offsets.groupId())), broker, offsets)));
         }
-        OffsetFetchResponse offsets = found.isEmpty() ? null : offsets(broker, groupId);
-        return offsets == null
-                        || offsets.groups().stream().anyMatch(group -> ErrorCode.forCode(group.errorCode())
-                                .isRetriable())
-                ? Optional.empty()
-                : found.map(group -> group.with(groupId, broker.id(), committed(offsets)));
+        return found;
     }
 
-    static @Nullable OffsetFetchResponse offsets(Node broker, String groupId) {
-        return CoordinatorRequests.ask(
-                broker,
-                new OffsetFetchRequest()
-                        .setGroups(List.of(new OffsetFetchRequestGroup()
-                                .setGroupId(groupId)
-                                .setTopics(null))),
-                OffsetFetchResponse.class,
-                TIMEOUT_MS);
+    private static Map<String, GroupDescription> describe(Node broker, List<String> groupIds) {
+        List<BiFunction<Node, List<String>, Map<String, GroupDescription>>> types = List.of(
+                GroupInspection::consumerGroups,
+                GroupInspection::classicGroups,
+                ShareGroupInspection::describe,
+                StreamsGroupInspection::describe);
+        Map<String, GroupDescription> described = new LinkedHashMap<>();
+        for (var type : types) {
+            List<String> rest =
+                    groupIds.stream().filter(id -> !described.containsKey(id)).toList();
+            if (!rest.isEmpty()) {
+                described.putAll(type.apply(broker, rest));
+            }
+        }
+        return described;
     }
 
-    private static Optional<GroupDescription> consumerGroup(Node broker, String groupId) {
+    private static Found with(GroupDescription group, Node broker, OffsetFetchResponseGroup offsets) {
+        SortedMap<String, Long> committed = new TreeMap<>();
+        Map<String, Integer> leaderEpochs = new HashMap<>();
+        offsets.topics().forEach(topic -> topic.partitions().forEach(partition -> {
+            if (partition.committedOffset() >= 0) {
+                String name = topic.name() + "-" + partition.partitionIndex();
+                committed.put(name, partition.committedOffset());
+                leaderEpochs.put(name, partition.committedLeaderEpoch());
+            }
+        }));
+        return new Found(
+                group.with(offsets.groupId(), broker.id(), committed),
+                group,
+                leaderEpochs,
+                ErrorCode.forCode(offsets.errorCode()));
+    }
+
+    private static Map<String, GroupDescription> consumerGroups(Node broker, List<String> groupIds) {
         ConsumerGroupDescribeResponse response = CoordinatorRequests.ask(
                 broker,
-                new ConsumerGroupDescribeRequest().setGroupIds(List.of(groupId)),
+                new ConsumerGroupDescribeRequest().setGroupIds(groupIds),
                 ConsumerGroupDescribeResponse.class,
                 TIMEOUT_MS);
-        return response == null ? Optional.empty() : describe(response.groups().get(0));
+        Map<String, GroupDescription> described = new LinkedHashMap<>();
+        if (response != null) {
+            response.groups()
+                    .forEach(group -> describe(group).ifPresent(found -> described.put(group.groupId(), found)));
+        }
+        return described;
     }
 
-    static Optional<GroupDescription> describe(ConsumerGroupDescribeResponse.DescribedGroup group) {
+    private static Optional<GroupDescription> describe(ConsumerGroupDescribeResponse.DescribedGroup group) {
         if (group.errorCode() != ErrorCode.NONE.code()) {
             return Optional.empty();
         }
@@ -121,7 +180,11 @@ public final class GroupInspection {
                 new Epochs(group.groupEpoch(), group.assignmentEpoch()),
                 group.groupState(),
                 group.assignorName(),
-                members));
+                members,
+                true,
+                () -> group.members().stream()
+                        .flatMap(member -> member.subscribedTopicNames().stream())
+                        .collect(Collectors.toSet())));
     }
 
     private static List<String> names(ConsumerGroupDescribeResponse.Assignment assignment) {
@@ -130,23 +193,37 @@ public final class GroupInspection {
                 .toList();
     }
 
-    private static Optional<GroupDescription> classicGroup(Node broker, String groupId) {
-        DescribeGroupsResponse described = CoordinatorRequests.ask(
-                broker,
-                new DescribeGroupsRequest().setGroups(List.of(groupId)),
-                DescribeGroupsResponse.class,
-                TIMEOUT_MS);
-        return described == null
-                ? Optional.empty()
-                : describe(described.groups().get(0));
+    private static Map<String, GroupDescription> classicGroups(Node broker, List<String> groupIds) {
+        DescribeGroupsResponse response = CoordinatorRequests.ask(
+                broker, new DescribeGroupsRequest().setGroups(groupIds), DescribeGroupsResponse.class, TIMEOUT_MS);
+        Map<String, GroupDescription> described = new LinkedHashMap<>();
+        if (response != null) {
+            response.groups()
+                    .forEach(group -> describe(group).ifPresent(found -> described.put(group.groupId(), found)));
+        }
+        return described;
     }
 
-    static Optional<GroupDescription> describe(DescribedGroup group) {
+    private static Optional<GroupDescription> describe(DescribedGroup group) {
         if (group.errorCode() != ErrorCode.NONE.code() || group.groupState().equals(DEAD)) {
             return Optional.empty();
         }
-        return Optional.of(
-                new GroupDescription(CLASSIC, null, group.groupState(), group.protocolData(), membersOf(group)));
+        boolean subscribes = group.protocolType().equals(CONSUMER);
+        return Optional.of(new GroupDescription(
+                CLASSIC,
+                null,
+                group.groupState(),
+                group.protocolData(),
+                membersOf(group),
+                subscribes,
+                () -> subscribes ? subscriptions(group) : Set.of()));
+    }
+
+    private static Set<String> subscriptions(DescribedGroup group) {
+        return group.members().stream()
+                .filter(member -> member.memberMetadata().length >= Short.BYTES)
+                .flatMap(member -> ConsumerProtocol.subscription(member.memberMetadata()).topics().stream())
+                .collect(Collectors.toSet());
     }
 
     private static List<Member> membersOf(DescribedGroup group) {
@@ -169,21 +246,5 @@ public final class GroupInspection {
         ConsumerProtocol.assignment(bytes).assignedPartitions().forEach(topic -> topic.partitions()
                 .forEach(number -> names.add(topic.topic() + "-" + number)));
         return names;
-    }
-
-    private static SortedMap<String, Long> committed(OffsetFetchResponse offsets) {
-        SortedMap<String, Long> committed = new TreeMap<>();
-        offsets.groups().forEach(group -> committed.putAll(committed(group)));
-        return committed;
-    }
-
-    static SortedMap<String, Long> committed(OffsetFetchResponseGroup group) {
-        SortedMap<String, Long> committed = new TreeMap<>();
-        group.topics().forEach(topic -> topic.partitions().forEach(partition -> {
-            if (partition.committedOffset() >= 0) {
-                committed.put(topic.name() + "-" + partition.partitionIndex(), partition.committedOffset());
-            }
-        }));
-        return committed;
     }
 }

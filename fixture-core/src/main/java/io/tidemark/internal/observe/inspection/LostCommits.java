@@ -1,16 +1,12 @@
 package io.tidemark.internal.observe.inspection;
 
-import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.broker.protocol.message.OffsetFetchResponse;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.ClusterView;
-import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
-import java.util.Optional;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.OptionalLong;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -36,41 +32,25 @@ public final class LostCommits {
 
     /**
      * Returns the offset at which the group's next consumer starts, by partition name, where that is below the offset in the
-     * given state. Partitions without a leader are left out. Empty if the coordinator does not answer.
+     * given state. Partitions without a leader are left out.
      */
-    public static Optional<SortedMap<String, Long>> nextStarts(
-            ClusterNodes nodes, ClusterView view, GroupState group, Supplier<Readers> readers) {
-        SortedMap<String, PartitionState> doubtful = new TreeMap<>();
-        for (PartitionState partition : view.partitions()) {
-            Long offset = group.committed().get(partition.name());
-            if (offset != null
+    public static Map<String, Long> nextStarts(
+            ClusterNodes nodes, ClusterView view, SubscribedGroup group, Supplier<Readers> readers) {
+        Map<String, Long> starts = new HashMap<>();
+        group.state().committed().forEach((name, offset) -> {
+            PartitionState partition = view.partitionNamed(name);
+            if (partition != null
                     && partition.highWatermark().isPresent()
                     && (partition.leaderEpoch() > 0
                             || offset > partition.highWatermark().getAsLong())) {
-                doubtful.put(partition.name(), partition);
+                long start =
+                        startOf(nodes, partition, offset, group.leaderEpochs().getOrDefault(name, -1), readers);
+                if (start < offset) {
+                    starts.put(name, start);
+                }
             }
-        }
-        SortedMap<String, Long> starts = new TreeMap<>();
-        if (doubtful.isEmpty()) {
-            return Optional.of(starts);
-        }
-        OffsetFetchResponse response = GroupInspection.offsets(nodes.broker(group.coordinator()), group.groupId());
-        if (response == null || response.groups().get(0).errorCode() != ErrorCode.NONE.code()) {
-            return Optional.empty();
-        }
-        response.groups().get(0).topics().forEach(topic -> topic.partitions().forEach(commit -> {
-            TopicPartition name = new TopicPartition(topic.name(), commit.partitionIndex());
-            PartitionState partition = doubtful.get(name.toString());
-            if (partition == null || commit.committedOffset() < 0) {
-                return;
-            }
-            // The group may have committed again since the given state was read.
-            long start = startOf(nodes, partition, commit.committedOffset(), commit.committedLeaderEpoch(), readers);
-            if (start < group.committed().getOrDefault(partition.name(), 0L)) {
-                starts.put(partition.name(), start);
-            }
-        }));
-        return Optional.of(starts);
+        });
+        return starts;
     }
 
     private static long startOf(

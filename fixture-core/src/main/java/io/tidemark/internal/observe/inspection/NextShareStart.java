@@ -2,7 +2,6 @@ package io.tidemark.internal.observe.inspection;
 
 import io.tidemark.broker.protocol.message.DescribeConfigsRequest;
 import io.tidemark.broker.protocol.message.DescribeConfigsResponse;
-import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
@@ -18,10 +17,13 @@ final class NextShareStart {
 
     private NextShareStart() {}
 
-    /** Returns the offset, or -1 if the partition has no leader or the group starts by a duration. */
-    static long of(ClusterNodes nodes, GroupState group, TopicPartition name) {
-        PartitionState partition = new PartitionInspection(nodes, name).state();
-        return switch (offsetReset(nodes, group)) {
+    /**
+     * Returns the offset, or -1 if the partition has no leader or the group starts by a duration.
+     *
+     * @param offsetReset the result of {@link #offsetReset}
+     */
+    static long of(PartitionState partition, String offsetReset) {
+        return switch (offsetReset) {
             case "earliest" -> partition.logStartOffset().orElse(UNKNOWN);
             case "latest" -> partition.highWatermark().orElse(UNKNOWN);
             default -> UNKNOWN;
@@ -29,7 +31,7 @@ final class NextShareStart {
     }
 
     /** Returns the config of the group, else that of the broker, or an empty text if the broker does not answer. */
-    private static String offsetReset(ClusterNodes nodes, GroupState group) {
+    static String offsetReset(ClusterNodes nodes, GroupState group) {
         DescribeConfigsRequest request = new DescribeConfigsRequest()
                 .setResources(List.of(
                         config(GROUP, group.groupId(), "share.auto.offset.reset"),

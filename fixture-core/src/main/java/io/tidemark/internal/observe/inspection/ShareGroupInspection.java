@@ -17,24 +17,29 @@ import io.tidemark.broker.share.state.ShareKey;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.ShareDeliveries;
 import io.tidemark.broker.types.TopicPartition;
-import io.tidemark.broker.types.Uuid;
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.nodes.node.ClusterNodes;
+import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.GroupState.Epochs;
 import io.tidemark.state.GroupState.Member;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.SharePartitionState.InFlight;
 import io.tidemark.state.SharePartitionState.RecordState;
+import io.tidemark.state.TransactionOutcome;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the state of share groups: the members from their coordinator, the deliveries from the partition leaders. */
@@ -45,43 +50,36 @@ public final class ShareGroupInspection {
     private final GroupState group;
     private final Map<String, String> clientIds;
     private final Map<TopicPartition, ShareDeliveries> deliveries;
+    private @Nullable String offsetReset;
 
     private ShareGroupInspection(ClusterNodes nodes, GroupState group) {
         this.nodes = nodes;
         this.group = group;
         this.clientIds = group.members().stream()
                 .collect(Collectors.toMap(Member::memberId, Member::clientId, (one, other) -> one));
-        this.deliveries = new TreeMap<>();
+        this.deliveries = new HashMap<>();
         nodes.brokers().forEach(broker -> CoordinatorRequests.command(
                         broker, new InspectShareGroup(group.groupId(), false), TIMEOUT_MS)
                 .ifPresent(found -> found.forEach(each -> deliveries.put(each.partition(), each))));
     }
 
-    private static Optional<DescribedGroup> ask(Node broker, String groupId) {
-        return CoordinatorRequests.askIfServed(
+    /** Returns those of the groups that a broker knows as share groups, by id. */
+    static Map<String, GroupDescription> describe(Node broker, List<String> groupIds) {
+        Map<String, GroupDescription> described = new LinkedHashMap<>();
+        CoordinatorRequests.askIfServed(
                         broker,
                         ApiKey.SHARE_GROUP_DESCRIBE,
-                        new ShareGroupDescribeRequest().setGroupIds(List.of(groupId)),
+                        new ShareGroupDescribeRequest().setGroupIds(groupIds),
                         ShareGroupDescribeResponse.class,
                         TIMEOUT_MS)
                 .stream()
                 .flatMap(response -> response.groups().stream())
                 .filter(group -> group.errorCode() == ErrorCode.NONE.code())
-                .findFirst();
+                .forEach(group -> described.put(group.groupId(), describe(group)));
+        return described;
     }
 
-    /** Returns the topics that the members of a group have subscribed to; empty if the broker does not answer for it. */
-    static Optional<Set<String>> subscriptions(Node broker, String groupId) {
-        return ask(broker, groupId).map(group -> group.members().stream()
-                .flatMap(member -> member.subscribedTopicNames().stream())
-                .collect(Collectors.toSet()));
-    }
-
-    static Optional<GroupDescription> describe(Node broker, String groupId) {
-        DescribedGroup described = ask(broker, groupId).orElse(null);
-        if (described == null) {
-            return Optional.empty();
-        }
+    private static GroupDescription describe(DescribedGroup described) {
         List<Member> members = described.members().stream()
                 .map(member -> {
                     List<String> assigned = member.assignment().topicPartitions().stream()
@@ -91,12 +89,16 @@ public final class ShareGroupInspection {
                     return new Member(member.memberId(), member.clientId(), member.memberEpoch(), assigned, assigned);
                 })
                 .toList();
-        return Optional.of(new GroupDescription(
+        return new GroupDescription(
                 GroupState.SHARE,
                 new Epochs(described.groupEpoch(), described.assignmentEpoch()),
                 described.groupState(),
                 described.assignorName(),
-                members));
+                members,
+                true,
+                () -> described.members().stream()
+                        .flatMap(member -> member.subscribedTopicNames().stream())
+                        .collect(Collectors.toSet()));
     }
 
     /** Ends the locks of all records that members of a group have acquired, and returns the number of records. */
@@ -144,88 +146,130 @@ public final class ShareGroupInspection {
     }
 
     private SortedMap<String, SharePartitionState> partitions(DescribeShareGroupOffsetsResponse response) {
+        List<DescribeShareGroupOffsetsResponseTopic> topics = response.groups().stream()
+                .flatMap(found -> found.topics().stream())
+                .toList();
+        ClusterView view = topics.size() == 1 ? nodes.view(topics.get(0).topicName(), -1) : nodes.view();
         SortedMap<String, SharePartitionState> partitions = new TreeMap<>();
-        response.groups().forEach(found -> found.topics()
-                .forEach(topic -> topic.partitions().forEach(partition -> {
-                    SharePartitionState state = partition(topic, partition);
-                    partitions.put(state.partition(), state);
-                })));
+        for (DescribeShareGroupOffsetsResponseTopic topic : topics) {
+            Map<Integer, List<InFlight>> stored = stored(view, topic);
+            for (DescribeShareGroupOffsetsResponsePartition known : topic.partitions()) {
+                TopicPartition name = new TopicPartition(topic.topicName(), known.partitionIndex());
+                ShareDeliveries led = deliveries.get(name);
+                long startOffset = led == null ? storedStart(view, name, known) : led.startOffset();
+                List<InFlight> inFlight =
+                        led == null ? stored.getOrDefault(name.partition(), List.of()) : inFlight(led);
+                long lag = startOffset < 0
+                        ? -1
+                        : lag(view.partition(name.topic(), name.partition()), startOffset, inFlight);
+                partitions.put(name.toString(), new SharePartitionState(name.toString(), startOffset, lag, inFlight));
+            }
+        }
         return partitions;
     }
 
-    private SharePartitionState partition(
-            DescribeShareGroupOffsetsResponseTopic topic, DescribeShareGroupOffsetsResponsePartition partition) {
-        TopicPartition name = new TopicPartition(topic.topicName(), partition.partitionIndex());
-        ShareDeliveries led = deliveries.get(name);
-        // A leader loads the state when the first member reads from it. Until then, the share coordinator knows it.
-        return led == null
-                ? stored(name, topic.topicId(), partition)
-                : state(
-                        name,
-                        led.startOffset(),
-                        led.inFlight().stream()
-                                .map(records -> new InFlight(
-                                        records.firstOffset(),
-                                        records.lastOffset(),
-                                        RecordState.of(records.state()),
-                                        records.deliveryCount(),
-                                        clientIds.getOrDefault(records.memberId(), records.memberId())))
-                                .toList());
+    private List<InFlight> inFlight(ShareDeliveries led) {
+        return led.inFlight().stream()
+                .map(records -> new InFlight(
+                        records.firstOffset(),
+                        records.lastOffset(),
+                        RecordState.of(records.state()),
+                        records.deliveryCount(),
+                        clientIds.getOrDefault(records.memberId(), records.memberId())))
+                .toList();
     }
 
-    private SharePartitionState stored(
-            TopicPartition name, Uuid topicId, DescribeShareGroupOffsetsResponsePartition known) {
-        String key = new ShareKey(group.groupId(), topicId, name.partition()).coordinatorKey();
-        int coordinator = CoordinatorRequests.coordinator(nodes, InternalTopics.SHARE_GROUP_STATE, key);
-        ReadShareGroupStateResponse response = coordinator < 0
-                ? null
-                : CoordinatorRequests.ask(
+    /**
+     * Asks the share coordinators for the records in flight, by partition number. A leader loads them when the first member reads from
+     * it. Until then, only the share coordinator knows them.
+     */
+    private Map<Integer, List<InFlight>> stored(ClusterView view, DescribeShareGroupOffsetsResponseTopic topic) {
+        Map<Integer, List<ReadShareGroupStateRequest.PartitionData>> byCoordinator = new HashMap<>();
+        for (DescribeShareGroupOffsetsResponsePartition known : topic.partitions()) {
+            if (!deliveries.containsKey(new TopicPartition(topic.topicName(), known.partitionIndex()))) {
+                String key = new ShareKey(group.groupId(), topic.topicId(), known.partitionIndex()).coordinatorKey();
+                byCoordinator
+                        .computeIfAbsent(
+                                CoordinatorRequests.coordinator(view, InternalTopics.SHARE_GROUP_STATE, key),
+                                id -> new ArrayList<>())
+                        .add(new ReadShareGroupStateRequest.PartitionData()
+                                .setPartition(known.partitionIndex())
+                                // With another epoch, the read would change the state.
+                                .setLeaderEpoch(known.leaderEpoch()));
+            }
+        }
+        byCoordinator.remove(-1);
+        Map<Integer, List<InFlight>> stored = new HashMap<>();
+        byCoordinator.forEach((coordinator, partitions) -> Stream.ofNullable(CoordinatorRequests.ask(
                         nodes.broker(coordinator),
                         new ReadShareGroupStateRequest()
                                 .setGroupId(group.groupId())
                                 .setTopics(List.of(new ReadShareGroupStateRequest.ReadStateData()
-                                        .setTopicId(topicId)
-                                        .setPartitions(List.of(new ReadShareGroupStateRequest.PartitionData()
-                                                .setPartition(name.partition())
-                                                // With another epoch, the read would change the state.
-                                                .setLeaderEpoch(known.leaderEpoch()))))),
+                                        .setTopicId(topic.topicId())
+                                        .setPartitions(partitions))),
                         ReadShareGroupStateResponse.class,
-                        TIMEOUT_MS);
-        List<InFlight> inFlight = response == null
-                ? List.of()
-                : response.results().stream()
-                        .flatMap(topic -> topic.partitions().stream())
-                        .flatMap(partition -> partition.stateBatches().stream())
-                        .map(batch -> new InFlight(
-                                batch.firstOffset(),
-                                batch.lastOffset(),
-                                RecordState.of(batch.deliveryState()),
-                                batch.deliveryCount(),
-                                ""))
-                        .toList();
-        boolean startsAgain = known.startOffset() < 0
-                && known.errorCode() == ErrorCode.NONE.code()
-                && group.members().isEmpty();
-        return state(name, startsAgain ? NextShareStart.of(nodes, group, name) : known.startOffset(), inFlight);
+                        TIMEOUT_MS))
+                .flatMap(response -> response.results().stream())
+                .flatMap(result -> result.partitions().stream())
+                .forEach(partition -> stored.put(partition.partition(), inFlight(partition))));
+        return stored;
     }
 
-    private SharePartitionState state(TopicPartition name, long startOffset, List<InFlight> inFlight) {
-        return new SharePartitionState(
-                name.toString(), startOffset, startOffset < 0 ? -1 : lag(name, startOffset, inFlight), inFlight);
+    private static List<InFlight> inFlight(ReadShareGroupStateResponse.PartitionResult stored) {
+        return stored.stateBatches().stream()
+                .map(batch -> new InFlight(
+                        batch.firstOffset(),
+                        batch.lastOffset(),
+                        RecordState.of(batch.deliveryState()),
+                        batch.deliveryCount(),
+                        ""))
+                .toList();
+    }
+
+    private long storedStart(ClusterView view, TopicPartition name, DescribeShareGroupOffsetsResponsePartition known) {
+        if (known.startOffset() >= 0
+                || known.errorCode() != ErrorCode.NONE.code()
+                || !group.members().isEmpty()) {
+            return known.startOffset();
+        }
+        if (offsetReset == null) {
+            offsetReset = NextShareStart.offsetReset(nodes, group);
+        }
+        return NextShareStart.of(view.partition(name.topic(), name.partition()), offsetReset);
+    }
+
+    private long lag(PartitionState state, long startOffset, List<InFlight> inFlight) {
+        return state.highWatermark().isEmpty()
+                ? -1
+                : unfinished(
+                        new PartitionInspection(nodes, new TopicPartition(state.topic(), state.partition()))
+                                .readable(state, false)
+                                .without(TransactionOutcome.ABORTED),
+                        startOffset,
+                        inFlight);
     }
 
     /** Counts the records from the start offset on, without those that are final. */
-    private long lag(TopicPartition name, long startOffset, List<InFlight> inFlight) {
-        PartitionInspection partition = new PartitionInspection(nodes, name);
-        PartitionState state = partition.state();
-        if (state.highWatermark().isEmpty() || state.leader().isEmpty()) {
-            return -1;
-        }
-        List<ReplicaRecord> log = partition.recordsOn(state.leader().getAsInt());
-        long finished = inFlight.stream()
+    public static long unfinished(RecordScan log, long startOffset, List<InFlight> inFlight) {
+        NavigableMap<Long, Long> finished = new TreeMap<>();
+        inFlight.stream()
                 .filter(records -> records.state().isFinal())
-                .mapToLong(records -> state.lag(log, records.firstOffset()) - state.lag(log, records.lastOffset() + 1))
-                .sum();
-        return state.lag(log, startOffset) - finished;
+                .forEach(records -> finished.put(records.firstOffset(), records.lastOffset()));
+        long finishedEnd =
+                finished.isEmpty() ? startOffset : finished.lastEntry().getValue() + 1;
+        long firstOpen = startOffset;
+        for (Map.Entry<Long, Long> range : finished.entrySet()) {
+            if (range.getKey() <= firstOpen) {
+                firstOpen = Math.max(firstOpen, range.getValue() + 1);
+            }
+        }
+        RecordScan rest = log.from(firstOpen);
+        return rest.from(finishedEnd).count()
+                + rest.below(finishedEnd)
+                        .where(record -> {
+                            Map.Entry<Long, Long> range = finished.floorEntry(record.offset());
+                            return range == null || range.getValue() < record.offset();
+                        })
+                        .count();
     }
 }

@@ -15,9 +15,13 @@ import io.tidemark.state.GroupState.Member;
 import io.tidemark.state.StreamsGroupState;
 import io.tidemark.state.StreamsGroupState.MemberTasks;
 import io.tidemark.state.StreamsGroupState.Subtopology;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the state of streams groups (KIP-1071) from their coordinators. */
@@ -26,39 +30,49 @@ public final class StreamsGroupInspection {
 
     private StreamsGroupInspection() {}
 
-    private static Optional<DescribedGroup> ask(Node broker, String groupId) {
+    private static Stream<DescribedGroup> ask(Node broker, List<String> groupIds) {
         return CoordinatorRequests.askIfServed(
                         broker,
                         ApiKey.STREAMS_GROUP_DESCRIBE,
-                        new StreamsGroupDescribeRequest().setGroupIds(List.of(groupId)),
+                        new StreamsGroupDescribeRequest().setGroupIds(groupIds),
                         StreamsGroupDescribeResponse.class,
                         TIMEOUT_MS)
                 .stream()
                 .flatMap(response -> response.groups().stream())
-                .filter(group -> group.errorCode() == ErrorCode.NONE.code())
-                .findFirst();
+                .filter(group -> group.errorCode() == ErrorCode.NONE.code());
     }
 
-    static Optional<GroupDescription> describe(Node broker, String groupId) {
-        return ask(broker, groupId)
-                .map(group -> new GroupDescription(
-                        GroupState.STREAMS,
-                        new Epochs(group.groupEpoch(), group.assignmentEpoch()),
-                        group.groupState(),
-                        Objects.requireNonNullElse(group.assignorName(), ""),
-                        group.members().stream()
-                                .map(member -> new Member(
-                                        member.memberId(),
-                                        member.clientId(),
-                                        member.memberEpoch(),
-                                        names(member.assignment().activeTasks()),
-                                        names(member.targetAssignment().activeTasks())))
-                                .toList()));
+    /** Returns those of the groups that a broker knows as streams groups, by id. */
+    static Map<String, GroupDescription> describe(Node broker, List<String> groupIds) {
+        Map<String, GroupDescription> described = new LinkedHashMap<>();
+        ask(broker, groupIds).forEach(group -> described.put(group.groupId(), describe(group)));
+        return described;
+    }
+
+    private static GroupDescription describe(DescribedGroup group) {
+        return new GroupDescription(
+                GroupState.STREAMS,
+                new Epochs(group.groupEpoch(), group.assignmentEpoch()),
+                group.groupState(),
+                Objects.requireNonNullElse(group.assignorName(), ""),
+                group.members().stream()
+                        .map(member -> new Member(
+                                member.memberId(),
+                                member.clientId(),
+                                member.memberEpoch(),
+                                names(member.assignment().activeTasks()),
+                                names(member.targetAssignment().activeTasks())))
+                        .toList(),
+                true,
+                () -> subtopologies(group.topology()).stream()
+                        .flatMap(part -> Stream.concat(part.sourceTopics().stream(), part.repartitionTopics().stream()))
+                        .collect(Collectors.toSet()));
     }
 
     /** Returns the topology of a group and the tasks of its members; empty if the coordinator does not know the group. */
     public static Optional<StreamsGroupState> state(Node coordinator, String groupId) {
-        return ask(coordinator, groupId)
+        return ask(coordinator, List.of(groupId))
+                .findFirst()
                 .map(group -> new StreamsGroupState(
                         group.topology() == null ? -1 : group.topology().epoch(),
                         subtopologies(group.topology()),

@@ -117,7 +117,7 @@ public final class TransactionInspection {
     }
 
     /** Returns those of the listed transactions that a broker still answers for. */
-    private static List<TransactionSnapshot> describe(Node broker, ListTransactionsResponse listed) {
+    static List<TransactionSnapshot> describe(Node broker, ListTransactionsResponse listed) {
         List<String> ids = listed.transactionStates().stream()
                 .map(ListTransactionsResponse.TransactionState::transactionalId)
                 .toList();

@@ -1,8 +1,6 @@
 package io.tidemark.internal.observe.inspection;
 
 import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.broker.protocol.message.DescribeTransactionsRequest;
-import io.tidemark.broker.protocol.message.DescribeTransactionsResponse;
 import io.tidemark.broker.protocol.message.ListTransactionsRequest;
 import io.tidemark.broker.protocol.message.ListTransactionsResponse;
 import io.tidemark.broker.types.InternalTopics;
@@ -13,6 +11,7 @@ import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.TransactionSnapshot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +64,7 @@ public final class UnfinishedWork {
     }
 
     private boolean areTransactionsEnded() {
-        return !nodes.view().hasTopic(InternalTopics.TRANSACTION_STATE)
+        return !nodes.viewOfMetadata().hasTopic(InternalTopics.TRANSACTION_STATE)
                 || nodes.brokers().stream().allMatch(this::hasEndedItsTransactions);
     }
 
@@ -80,22 +79,16 @@ public final class UnfinishedWork {
         }
         return listed.errorCode() == ErrorCode.NONE.code()
                 && listed.transactionStates().stream()
-                        .allMatch(transaction -> transaction.transactionState().equals(ONGOING)
-                                && !isTimedOut(coordinator, transaction.transactionalId()));
+                        .allMatch(transaction -> transaction.transactionState().equals(ONGOING))
+                && TransactionInspection.describe(coordinator, listed).stream().noneMatch(this::isTimedOut);
     }
 
     /** Returns true if the transaction has exceeded its timeout, so that it is about to be aborted. */
-    private boolean isTimedOut(Node coordinator, String transactionalId) {
-        DescribeTransactionsResponse described = CoordinatorRequests.ask(
-                coordinator,
-                new DescribeTransactionsRequest().setTransactionalIds(List.of(transactionalId)),
-                DescribeTransactionsResponse.class,
-                PATIENCE_MS);
-        long nowMs = control.wallTimeMs();
-        return described != null
-                && described.transactionStates().stream()
-                        .anyMatch(state -> state.transactionState().equals(ONGOING)
-                                && state.transactionTimeoutMs() < Integer.MAX_VALUE
-                                && state.transactionStartTimeMs() + state.transactionTimeoutMs() < nowMs);
+    private boolean isTimedOut(TransactionSnapshot transaction) {
+        long timeoutMs = transaction.timeout().toMillis();
+        return transaction.state().equals(ONGOING)
+                && timeoutMs < Integer.MAX_VALUE
+                && transaction.startTime().stream()
+                        .allMatch(start -> start.toEpochMilli() + timeoutMs < control.wallTimeMs());
     }
 }

@@ -8,7 +8,7 @@
  *
  * <p>A snapshot is taken on a node's loop, between two tasks, and is immutable. The newest metadata of any node counts
  * as the controller's decisions. A leader's high watermark counts only if the leader acts under the leader epoch that
- * the controller gave it.
+ * the controller gave it. A view of one topic or partition copies only its replicas, so a loop over partitions stays linear.
  *
  * <p>An {@code Expectation} on a snapshot is {@code Met}, {@code NotYet} or {@code Never}, and {@code eventually()}
  * ends at once at {@code Never}. A topic that a wait has seen counts as deleted for good if newer metadata does not

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * Names Kafka's beans as the example rules of the Prometheus JMX exporter for Kafka do.
@@ -27,22 +28,27 @@ final class ExporterRules {
 
     /** Returns the samples of a metric. The rules skip the other attributes, such as the mean. */
     static List<MetricSample> samples(Metric metric, String instance) {
+        return samples(metric, instance, name -> true);
+    }
+
+    /** Returns those of the samples whose names are wanted. */
+    static List<MetricSample> samples(Metric metric, String instance, Predicate<String> isWanted) {
         List<MetricSample> samples = new ArrayList<>();
-        SortedMap<String, String> labels = new TreeMap<>(metric.tags());
-        labels.put("instance", instance);
         boolean isRate = metric.name().endsWith(PER_SECOND);
         String name = nameOf(
                 metric,
                 isRate ? metric.name().substring(0, metric.name().length() - PER_SECOND.length()) : metric.name());
         metric.values().forEach((attribute, value) -> {
-            if (attribute.equals(Metric.VALUE)) {
-                samples.add(new MetricSample(name, labels, value));
-            } else if (attribute.equals(Metric.COUNT)) {
-                samples.add(new MetricSample(name + (isRate ? "_total" : "_count"), labels, value));
-            } else if (attribute.endsWith(PERCENTILE)) {
-                SortedMap<String, String> ofQuantile = new TreeMap<>(labels);
-                ofQuantile.put("quantile", "0." + attribute.substring(0, attribute.length() - PERCENTILE.length()));
-                samples.add(new MetricSample(name, ofQuantile, value));
+            boolean isCount = attribute.equals(Metric.COUNT);
+            boolean isQuantile = attribute.endsWith(PERCENTILE);
+            String ofSample = isCount ? name + (isRate ? "_total" : "_count") : name;
+            if ((isCount || isQuantile || attribute.equals(Metric.VALUE)) && isWanted.test(ofSample)) {
+                SortedMap<String, String> labels = new TreeMap<>(metric.tags());
+                labels.put("instance", instance);
+                if (isQuantile) {
+                    labels.put("quantile", "0." + attribute.substring(0, attribute.length() - PERCENTILE.length()));
+                }
+                samples.add(new MetricSample(ofSample, labels, value));
             }
         });
         return samples;
@@ -50,7 +56,7 @@ final class ExporterRules {
 
     /** Returns whether any sample of a metric is served. */
     static boolean isServed(Metric metric) {
-        return samples(metric, "").stream().anyMatch(sample -> ServedMetric.isServed(sample.name()));
+        return !samples(metric, "", ServedMetric::isServed).isEmpty();
     }
 
     private static String nameOf(Metric metric, String name) {

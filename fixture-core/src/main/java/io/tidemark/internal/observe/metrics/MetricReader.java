@@ -6,7 +6,7 @@ import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.internal.observe.inspection.CoordinatorRequests;
-import io.tidemark.internal.observe.inspection.GroupInspection;
+import io.tidemark.internal.observe.inspection.GroupSurvey;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.MetricSample;
 import io.tidemark.state.NodeState;
@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Reads the current metrics of a cluster. A node that does not run has none except {@code up}. Thread-safe. */
@@ -36,24 +37,25 @@ public final class MetricReader {
 
     /** Returns all samples. */
     public List<MetricSample> all() {
-        return Stream.of(ofNodes(), ofGroups()).flatMap(List::stream).toList();
+        return Stream.of(ofNodes(ServedMetric::isServed), ofGroups())
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Returns the samples that a selector matches. Reads nothing else. */
     public List<MetricSample> matching(MetricSelector selector) {
-        List<MetricSample> read = selector.name().equals(LAG) ? ofGroups() : ofNodes();
+        List<MetricSample> read = selector.name().equals(LAG) ? ofGroups() : ofNodes(selector.name()::equals);
         return read.stream().filter(selector::matches).toList();
     }
 
-    private List<MetricSample> ofNodes() {
+    private List<MetricSample> ofNodes(Predicate<String> names) {
         List<MetricSample> samples = new ArrayList<>();
         for (Node node : nodes.all()) {
             String instance = (node.isBroker() ? "broker-" : "controller-") + node.id();
             double isUp = node.state() == NodeState.RUNNING ? 1 : 0;
             samples.add(new MetricSample(UP, new TreeMap<>(Map.of("instance", instance)), isUp));
             ofNode(node).stream()
-                    .flatMap(metric -> ExporterRules.samples(metric, instance).stream())
-                    .filter(sample -> ServedMetric.isServed(sample.name()))
+                    .flatMap(metric -> ExporterRules.samples(metric, instance, names).stream())
                     .forEach(samples::add);
         }
         return samples;
@@ -66,22 +68,22 @@ public final class MetricReader {
     private List<MetricSample> ofGroups() {
         List<MetricSample> samples = new ArrayList<>();
         ClusterView view = nodes.view();
-        for (String groupId : GroupInspection.ids(nodes)) {
-            GroupInspection.of(nodes, groupId)
-                    .map(GroupState::committed)
-                    .ifPresent(committed -> committed.forEach((partition, offset) -> {
-                        int dash = partition.lastIndexOf('-');
-                        String topic = partition.substring(0, dash);
-                        String number = partition.substring(dash + 1);
-                        PartitionState state = view.partitionOrNull(topic, Integer.parseInt(number));
-                        if (state != null && state.highWatermark().isPresent()) {
-                            samples.add(new MetricSample(
-                                    LAG,
-                                    new TreeMap<>(
-                                            Map.of("consumergroup", groupId, "topic", topic, "partition", number)),
-                                    Math.max(0, state.highWatermark().getAsLong() - offset)));
-                        }
-                    }));
+        for (GroupState group : GroupSurvey.states(nodes, view)) {
+            group.committed().forEach((partition, offset) -> {
+                PartitionState state = view.partitionNamed(partition);
+                if (state != null && state.highWatermark().isPresent()) {
+                    samples.add(new MetricSample(
+                            LAG,
+                            new TreeMap<>(Map.of(
+                                    "consumergroup",
+                                    group.groupId(),
+                                    "topic",
+                                    state.topic(),
+                                    "partition",
+                                    Integer.toString(state.partition()))),
+                            Math.max(0, state.highWatermark().getAsLong() - offset)));
+                }
+            });
         }
         return samples;
     }

@@ -4,6 +4,7 @@ import io.tidemark.internal.nodes.journal.ProgressHistory;
 import io.tidemark.internal.observe.inspection.PartitionInspection;
 import io.tidemark.internal.observe.timeline.GroupTimeline;
 import io.tidemark.state.OffsetCommit;
+import io.tidemark.state.PartitionState;
 import io.tidemark.state.TransactionOutcome;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,12 +23,14 @@ final class GroupCommits {
     record Commit(long nanos, long offset) {}
 
     /** @param log the partition of {@code __consumer_offsets} that stores the group */
-    GroupCommits(String groupId, PartitionInspection log, int leader, ProgressHistory history) {
+    GroupCommits(String groupId, PartitionInspection log, PartitionState state, ProgressHistory history) {
+        int leader = state.leader().orElseThrow();
         this.history = history;
         Map<Long, NavigableSet<Long>> markers = new HashMap<>();
-        log.markersOn(leader).forEach(marker -> markers.computeIfAbsent(marker.producerId(), first -> new TreeSet<>())
-                .add(marker.offset()));
-        log.forEachRecordOn(leader, record -> {
+        log.markersOn(leader, state)
+                .forEach(marker -> markers.computeIfAbsent(marker.producerId(), first -> new TreeSet<>())
+                        .add(marker.offset()));
+        log.on(leader, state).forEach(record -> {
             GroupTimeline.deletedOffset(groupId, record).ifPresent(partition -> add(partition, 0, record.offset()));
             for (OffsetCommit commit : GroupTimeline.commits(groupId, "", List.of(record))) {
                 if (commit.transactionOutcome() == TransactionOutcome.PLAIN) {

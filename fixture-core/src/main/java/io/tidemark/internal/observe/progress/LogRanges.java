@@ -23,7 +23,7 @@ final class LogRanges {
     static LogRanges of(PartitionInspection log, PartitionState state, boolean skipsRemoved) {
         LogRanges ranges = new LogRanges();
         long highWatermark = log.highWatermark(state);
-        log.forEachBatchOn(state.leader().orElseThrow(), (batch, outcome) -> {
+        log.on(state.leader().orElseThrow(), state).forEachBatch((batch, outcome) -> {
             ranges.removedUpTo(batch.baseOffset(), skipsRemoved);
             if (batch.isControl() || outcome == TransactionOutcome.ABORTED) {
                 ranges.skip(batch.baseOffset(), batch.nextOffset());

@@ -102,8 +102,7 @@ public final class StallSearch {
             ProgressHistory history = history(stored);
             // Compaction removes commits. This notes it.
             ranges(stored, false);
-            GroupCommits commits =
-                    new GroupCommits(groupId, logOf(stored), stored.leader().orElseThrow(), history);
+            GroupCommits commits = new GroupCommits(groupId, logOf(stored), stored, history);
             view.partitions().stream()
                     .filter(partition -> partitionNames.contains(partition.name()))
                     .forEach(partition -> addWaits(partition, commits.of(partition.name())));

@@ -4,19 +4,21 @@ import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.ClusterView;
-import io.tidemark.internal.observe.inspection.GroupSurvey;
+import io.tidemark.internal.observe.inspection.LostCommits;
 import io.tidemark.internal.observe.inspection.Selection;
+import io.tidemark.internal.observe.inspection.Settling;
 import io.tidemark.internal.observe.inspection.ShareGroupInspection;
 import io.tidemark.internal.observe.inspection.SubscribedGroup;
 import io.tidemark.state.GroupState;
+import io.tidemark.state.PartitionState;
 import io.tidemark.state.SharePartitionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 
 /**
@@ -25,61 +27,67 @@ import java.util.function.ToLongBiFunction;
  * @param records their number in each partition that the group reads, by name
  * @param behindLostCommits the partitions that have such records below the committed offset
  */
-public record Backlog(SortedMap<String, Long> records, List<String> behindLostCommits) {
+public record Backlog(GroupState group, SortedMap<String, Long> records, List<String> behindLostCommits) {
+    /** Counts the records of a partition from an offset on, and throws if it has no leader. */
+    public interface Counter {
+        long from(ClusterView settled, String partition, long offset);
+    }
+
     /**
      * @param selected accepts the names of the partitions that are wanted
-     * @param countFrom counts the records of a partition from an offset on, and throws if it has no leader
      * @throws IllegalStateException if the lag is not known now
      */
     public static Backlog of(
             ClusterNodes nodes,
-            Account account,
-            GroupState group,
+            Settling settling,
+            Supplier<Account> accounts,
+            SubscribedGroup subscribed,
             Predicate<String> selected,
-            ToLongBiFunction<String, Long> countFrom) {
-        ClusterView view = nodes.view();
+            Counter counter) {
+        GroupState group = subscribed.state();
+        boolean isShare = group.type().equals(GroupState.SHARE);
+        ClusterView first = isShare ? settling.await(Selection.all()) : nodes.view();
         // A coordinator that is cut off still answers with its old state.
-        if (Selection.storing(InternalTopics.CONSUMER_OFFSETS, group.groupId()).in(view).stream()
+        if (Selection.storing(InternalTopics.CONSUMER_OFFSETS, group.groupId()).in(first).stream()
                 .anyMatch(stored -> stored.leader().orElse(-1) != group.coordinator())) {
             throw coordinatorMoves();
         }
-        SubscribedGroup surveyed = GroupSurvey.of(nodes, group).orElseThrow(Backlog::coordinatorMoves);
-        GroupInput input = GroupInput.of(surveyed, account, view.partitions());
-        SortedSet<String> names = input.partitionNames(view.partitions());
-        names.addAll(group.committed().keySet());
-        boolean isShare = group.type().equals(GroupState.SHARE);
+        GroupTrail trail = new GroupTrail(group, accounts.get());
+        GroupInput input = GroupInput.of(subscribed, trail, first);
+        // Each partition has the offset from which it counts here, and gets its lag at the end.
+        SortedMap<String, Long> records = new TreeMap<>(group.committed());
+        input.partitionNames(first).forEach(name -> records.putIfAbsent(name, 0L));
         Map<String, SharePartitionState> deliveries = isShare
                 ? ShareGroupInspection.partitionsIfKnown(nodes, group).orElseThrow(Backlog::coordinatorMoves)
                 : Map.of();
-        names.addAll(deliveries.keySet());
-        if (!input.isComplete() || (names.isEmpty() && group.members().isEmpty())) {
+        deliveries.keySet().forEach(name -> records.putIfAbsent(name, 0L));
+        if (!input.isComplete() || (records.isEmpty() && group.members().isEmpty())) {
             throw new IllegalStateException("nothing shows which partitions the group reads, because "
                     + (group.members().isEmpty() ? "it has neither members nor offsets" : "it is rebalancing"));
         }
-        names.removeIf(selected.negate());
-        Map<String, Long> starts =
-                new GroupReading(nodes, view, () -> account).nextStarts(group).orElseThrow(Backlog::coordinatorMoves);
-        Backlog backlog = new Backlog(new TreeMap<>(), new ArrayList<>());
-        for (String name : names) {
-            long lag = isShare
-                    ? unacknowledged(name, deliveries, countFrom)
-                    : countFrom.applyAsLong(name, group.committed().getOrDefault(name, 0L));
-            if (group.committed().containsKey(name) && !isLed(view, name)) {
+        records.keySet().removeIf(selected.negate());
+        ClusterView view = settling.await(first, Selection.named(records.keySet()));
+        ToLongBiFunction<String, Long> countFrom = (name, offset) -> counter.from(view, name, offset);
+        Map<String, Long> starts = LostCommits.nextStarts(nodes, view, subscribed, () -> trail);
+        List<String> behindLostCommits = new ArrayList<>();
+        records.replaceAll((name, offset) -> {
+            long lag = isShare ? unacknowledged(name, deliveries, countFrom) : countFrom.applyAsLong(name, offset);
+            if (!isLed(view, name) && group.committed().containsKey(name)) {
                 throw noLeader(name);
             }
             long fromStart = starts.containsKey(name) ? countFrom.applyAsLong(name, starts.get(name)) : lag;
             if (fromStart > lag) {
-                backlog.behindLostCommits().add(name);
+                behindLostCommits.add(name);
             }
-            backlog.records().put(name, Math.max(lag, fromStart));
-        }
-        return backlog;
+            return Math.max(lag, fromStart);
+        });
+        return new Backlog(group, records, behindLostCommits);
     }
 
     /** Only the log of a leader shows whether a commit was lost. */
     private static boolean isLed(ClusterView view, String name) {
-        int dash = name.lastIndexOf('-');
-        return view.hasLeaderInOffice(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));
+        PartitionState partition = view.partitionNamed(name);
+        return partition != null && ClusterView.hasLeaderInOffice(partition);
     }
 
     private static long unacknowledged(

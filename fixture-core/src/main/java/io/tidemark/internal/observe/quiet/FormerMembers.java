@@ -3,21 +3,21 @@ package io.tidemark.internal.observe.quiet;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.clients.LocalClients;
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.nodes.account.Account.Reader;
 import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.Milestone;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.observe.quiet.Obstacle.Kind;
-import io.tidemark.internal.observe.quiet.Route.Entry;
+import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Supplier;
 
 /**
  * Finds members that may still work on records which their group has given to another member since. The other member's commit says
@@ -25,35 +25,30 @@ import java.util.stream.Collectors;
  *
  * @param connected the ids of the clients that have a connection
  */
-record FormerMembers(GroupTrail trail, LocalClients local, Set<String> connected) {
-    List<Obstacle> atWork(TopicPartition partition, List<Entry> records) {
+record FormerMembers(GroupTrail trail, LocalClients local, Set<String> connected, Supplier<ClientBeans> clientBeans) {
+    List<Obstacle> atWork(TopicPartition partition, RecordScan records) {
         List<Delivery> deliveries = trail.deliveries(partition);
         Map<String, Delivery> lastByClient = new LinkedHashMap<>();
         deliveries.forEach(sent -> lastByClient.put(sent.clientId(), sent));
         if (lastByClient.size() < 2) {
             return List.of();
         }
-        NavigableSet<Long> offsets = records.stream().map(Entry::offset).collect(Collectors.toCollection(TreeSet::new));
-        ClientBeans beans = ClientBeans.read();
         List<Obstacle> open = new ArrayList<>();
         for (String clientId : lastByClient.keySet()) {
-            // The last delivery may have held only a transaction marker.
-            Delivery last = deliveries.stream()
-                    .filter(sent -> sent.clientId().equals(clientId)
-                            && !offsets.subSet(sent.fromOffset(), sent.endOffset())
-                                    .isEmpty())
-                    .reduce((earlier, later) -> later)
-                    .orElse(null);
-            if (last == null) {
+            Received received = mayBeTakenOver(deliveries, clientId)
+                    ? lastRecord(deliveries, clientId, records).orElse(null)
+                    : null;
+            if (received == null) {
                 continue;
             }
-            long offset = offsets.headSet(last.endOffset(), false).last();
+            Delivery last = received.delivery();
+            long offset = received.offset();
             deliveries.stream()
                     .filter(again -> !again.clientId().equals(clientId)
                             && again.covers(offset)
                             && last.when().isBefore(again.when()))
                     .findFirst()
-                    .filter(again -> mayWork(last, offset, again.when(), beans))
+                    .filter(again -> mayWork(last, offset, again.when(), clientBeans.get()))
                     .ifPresent(
                             again -> open.add(
                                     new Obstacle(
@@ -68,6 +63,35 @@ record FormerMembers(GroupTrail trail, LocalClients local, Set<String> connected
                                                     + " since. If the test has abandoned that consumer, call its close() before this assertion")));
         }
         return open;
+    }
+
+    private record Received(Delivery delivery, long offset) {}
+
+    /** Returns false if no other client has received offsets below those of this one after it, which saves reading the log. */
+    private static boolean mayBeTakenOver(List<Delivery> deliveries, String clientId) {
+        long endOffset = 0;
+        for (Delivery sent : deliveries) {
+            if (sent.clientId().equals(clientId)) {
+                endOffset = Math.max(endOffset, sent.endOffset());
+            } else if (sent.fromOffset() < endOffset) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the last record that a client has received. Its last delivery may have held only a transaction marker. */
+    private static Optional<Received> lastRecord(List<Delivery> deliveries, String clientId, RecordScan records) {
+        for (int index = deliveries.size() - 1; index >= 0; index--) {
+            Delivery sent = deliveries.get(index);
+            Optional<ReplicaRecord> last = sent.clientId().equals(clientId)
+                    ? Route.last(records.from(sent.fromOffset()), sent.endOffset())
+                    : Optional.empty();
+            if (last.isPresent()) {
+                return Optional.of(new Received(sent, last.get().offset()));
+            }
+        }
+        return Optional.empty();
     }
 
     private boolean mayWork(Delivery sent, long offset, When takeover, ClientBeans beans) {

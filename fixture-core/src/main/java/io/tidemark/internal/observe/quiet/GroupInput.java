@@ -3,14 +3,15 @@ package io.tidemark.internal.observe.quiet;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.ClientProfile;
+import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.observe.inspection.SubscribedGroup;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What a group reads. Its coordinator forgets the subscription of a member that has left, and does not tell those of a classic
@@ -21,7 +22,8 @@ import java.util.TreeSet;
  * @param isComplete false if its members may have further topics
  */
 record GroupInput(SubscribedGroup group, Set<String> fetched, boolean isComplete) {
-    static GroupInput of(SubscribedGroup surveyed, Account account, List<PartitionState> partitions) {
+    static GroupInput of(SubscribedGroup surveyed, GroupTrail trail, ClusterView view) {
+        Account account = trail.account();
         GroupState state = surveyed.state();
         Set<String> topics = new HashSet<>(surveyed.topics());
         if (!state.members().isEmpty()) {
@@ -36,11 +38,11 @@ record GroupInput(SubscribedGroup group, Set<String> fetched, boolean isComplete
             return new GroupInput(
                     surveyed.with(topics), Set.of(), asked.stream().allMatch(ClientProfile::hasKnownTopics));
         }
-        Set<String> fetched = new GroupTrail(state, account).starts(partitions).keySet();
+        Set<String> fetched = trail.starts(view).keySet();
         if (surveyed.subscribes()) {
-            partitions.stream()
-                    .filter(partition -> fetched.contains(partition.name())
-                            || state.committed().containsKey(partition.name()))
+            Stream.concat(fetched.stream(), state.committed().keySet().stream())
+                    .map(view::partitionNamed)
+                    .filter(Objects::nonNull)
                     .forEach(partition -> topics.add(partition.topic()));
             if (topics.isEmpty()) {
                 clientsOf(state, account).forEach(client -> topics.addAll(client.topics()));
@@ -58,17 +60,11 @@ record GroupInput(SubscribedGroup group, Set<String> fetched, boolean isComplete
                 .toList();
     }
 
-    /** Returns the names of those of the partitions that the group reads. */
-    SortedSet<String> partitionNames(List<PartitionState> partitions) {
-        Set<String> assigned = Set.copyOf(group.state().assigned());
-        SortedSet<String> names = new TreeSet<>();
-        for (PartitionState partition : partitions) {
-            if (group.topics().contains(partition.topic())
-                    || assigned.contains(partition.name())
-                    || fetched.contains(partition.name())) {
-                names.add(partition.name());
-            }
-        }
-        return names;
+    /** Returns the names of the existing partitions that the group reads. A name may come twice. */
+    Stream<String> partitionNames(ClusterView view) {
+        Stream<String> assigned = group.state().members().stream().flatMap(member -> member.assigned().stream());
+        return Stream.concat(
+                view.partitionsOf(group.topics()).stream().map(PartitionState::name),
+                Stream.concat(assigned, fetched.stream()).filter(name -> view.partitionNamed(name) != null));
     }
 }

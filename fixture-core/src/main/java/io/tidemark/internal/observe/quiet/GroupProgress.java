@@ -1,7 +1,5 @@
 package io.tidemark.internal.observe.quiet;
 
-import static io.tidemark.internal.observe.quiet.GroupTrail.nameOf;
-
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.state.PartitionState;
@@ -15,22 +13,34 @@ import java.util.stream.Stream;
  * Tells whether a group that has no part in the proof still works, so that a test which relies on its results should wait for it.
  * The answer never proves or refutes that the input is processed.
  */
-record GroupProgress(GroupTrail trail, ProofScope scope) {
+final class GroupProgress {
     /**
      * A consumer that works on its records sends the same requests as one that nobody polls any more, so the wait needs a limit.
      * This one is longer than the default interval of automatic commits.
      */
     private static final Duration LONGEST_SILENCE = Duration.ofSeconds(8);
 
+    private final GroupTrail trail;
+    private final Route route;
+    private final ProofScope scope;
+    private final long sinceNanos = System.nanoTime() - LONGEST_SILENCE.toNanos();
+    private final Map<String, Boolean> advancesByTopic = new HashMap<>();
+
+    GroupProgress(GroupTrail trail, Route route, ProofScope scope) {
+        this.trail = trail;
+        this.route = route;
+        this.scope = scope;
+    }
+
     boolean worksOn(PartitionState partition) {
-        long sinceNanos = System.nanoTime() - LONGEST_SILENCE.toNanos();
-        Stream<When> writes = trail.account().writes().stream()
-                .filter(write -> write.partition().equals(nameOf(partition)))
-                .map(Write::when);
-        return Stream.concat(writes, advancesIn(partition.topic()))
-                        .filter(scope.isInTest())
-                        .anyMatch(when -> when.nanos() - sinceNanos > 0)
+        return (route.writes(partition).stream().map(Write::when).anyMatch(this::isRecent)
+                        || advancesByTopic.computeIfAbsent(
+                                partition.topic(), topic -> advancesIn(topic).anyMatch(this::isRecent)))
                 && !hasReadAllWithoutCommit(partition);
+    }
+
+    private boolean isRecent(When when) {
+        return scope.isInTest().test(when) && when.nanos() - sinceNanos > 0;
     }
 
     /** Returns when the group has first received or committed each offset. Retries and automatic commits repeat offsets. */

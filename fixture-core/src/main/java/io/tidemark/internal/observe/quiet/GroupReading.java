@@ -1,7 +1,6 @@
 package io.tidemark.internal.observe.quiet;
 
-import io.tidemark.broker.types.TopicPartition;
-import io.tidemark.internal.nodes.account.Account;
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.observe.inspection.LostCommits;
@@ -13,53 +12,48 @@ import io.tidemark.state.GroupState.Member;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.TransactionOutcome;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
-import java.util.function.LongPredicate;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Compares what the groups have committed with the logs of the partitions. */
 final class GroupReading {
     private final ClusterNodes nodes;
     private final ClusterView view;
-    private final Supplier<Account> accounts;
-    private final Map<String, PartitionState> partitions;
 
     /** @param view the logs; the groups are read later, so a record that a group has finished is in the logs */
-    GroupReading(ClusterNodes nodes, ClusterView view, Supplier<Account> accounts) {
-        this.accounts = accounts;
+    GroupReading(ClusterNodes nodes, ClusterView view) {
         this.nodes = nodes;
         this.view = view;
-        this.partitions =
-                view.partitions().stream().collect(Collectors.toMap(PartitionState::name, Function.identity()));
     }
 
     /** Returns what a group has not finished. A partition without an offset counts from its first record. */
-    GroupWork workOf(GroupInput input) {
+    GroupWork workOf(GroupInput input, GroupTrail trail) {
         return workOf(
-                input.group(), input.fetched().stream().collect(Collectors.toMap(name -> name, name -> 0L)), false);
+                input.group(),
+                trail,
+                input.fetched().stream().collect(Collectors.toMap(name -> name, name -> 0L)),
+                false);
     }
 
     /**
      * @param starts where the group has begun to read the partitions in which it has no offset, by name; 0 for all others
      * @param readsAborted true if the records of aborted transactions are work for the group
      */
-    GroupWork workOf(SubscribedGroup subscribed, Map<String, Long> starts, boolean readsAborted) {
+    GroupWork workOf(SubscribedGroup subscribed, GroupTrail trail, Map<String, Long> starts, boolean readsAborted) {
         GroupState group = subscribed.state();
         SortedMap<String, Long> unfinished = new TreeMap<>();
         SortedSet<String> withoutOffset = new TreeSet<>();
         if (group.type().equals(GroupState.SHARE)) {
             addDeliveries(subscribed, readsAborted, unfinished, withoutOffset);
         } else {
-            addLag(subscribed, starts, readsAborted, unfinished, withoutOffset);
+            addLag(subscribed, trail, starts, readsAborted, unfinished, withoutOffset);
         }
         return new GroupWork(
                 group.groupId(),
@@ -75,23 +69,24 @@ final class GroupReading {
 
     private void addLag(
             SubscribedGroup subscribed,
+            GroupTrail trail,
             Map<String, Long> starts,
             boolean readsAborted,
             SortedMap<String, Long> unfinished,
             Set<String> withoutOffset) {
         GroupState group = subscribed.state();
-        SortedSet<String> names = partitionsOf(subscribed);
-        names.addAll(group.committed().keySet());
+        Map<String, Long> offsets = new HashMap<>(group.committed());
+        offsets.putAll(LostCommits.nextStarts(nodes, view, subscribed, () -> trail));
+        partitionsOf(subscribed).forEach(name -> offsets.putIfAbsent(name, starts.getOrDefault(name, 0L)));
         if (group.members().isEmpty()) {
-            names.addAll(starts.keySet());
+            starts.forEach(offsets::putIfAbsent);
         }
-        Map<String, Long> offsets = new TreeMap<>(group.committed());
-        offsets.putAll(nextStarts(group).orElseThrow(() -> unknown(group)));
-        for (String name : names) {
+        for (Map.Entry<String, Long> offset : offsets.entrySet()) {
+            String name = offset.getKey();
             // The tasks of a streams group and deleted topics are no partitions.
-            PartitionState partition = partitions.get(name);
-            long from = offsets.getOrDefault(name, starts.getOrDefault(name, 0L));
-            long lag = partition == null ? 0 : lag(partition, from, readsAborted);
+            PartitionState partition = view.partitionNamed(name);
+
+            long lag = partition == null ? 0 : lag(partition, offset.getValue(), readsAborted);
             if (lag > 0) {
                 unfinished.put(name, lag);
                 if (!group.committed().containsKey(name)) {
@@ -114,40 +109,23 @@ final class GroupReading {
         }
     }
 
-    /** See {@link LostCommits#nextStarts}. */
-    Optional<SortedMap<String, Long>> nextStarts(GroupState group) {
-        return LostCommits.nextStarts(nodes, view, group, () -> new GroupTrail(group, accounts.get()));
-    }
-
-    private SortedSet<String> partitionsOf(SubscribedGroup subscribed) {
-        SortedSet<String> names = new TreeSet<>(subscribed.state().assigned());
-        partitions.forEach((name, partition) -> {
-            if (subscribed.topics().contains(partition.topic())) {
-                names.add(name);
-            }
-        });
+    private Set<String> partitionsOf(SubscribedGroup subscribed) {
+        Set<String> names = new HashSet<>();
+        subscribed.state().members().forEach(member -> names.addAll(member.assigned()));
+        view.partitionsOf(subscribed.topics()).forEach(partition -> names.add(partition.name()));
         return names;
     }
 
+    /** Counts records, because the rest of a log may consist of transaction markers and aborted records only. */
     private long lag(PartitionState partition, long fromOffset, boolean readsAborted) {
-        return lag(partition, fromOffset, readsAborted, offset -> false);
+        return partition.highWatermark().orElse(0) <= fromOffset
+                ? 0
+                : log(partition, readsAborted).from(fromOffset).count();
     }
 
-    private long lag(PartitionState partition, long fromOffset, boolean readsAborted, LongPredicate isFinished) {
-        if (partition.leader().isEmpty() || partition.highWatermark().orElse(0) <= fromOffset) {
-            return 0;
-        }
-        // The rest may consist of transaction markers and aborted records only.
-        AtomicLong lag = new AtomicLong();
-        new PartitionInspection(nodes, new TopicPartition(partition.topic(), partition.partition()))
-                .forEachReadable(partition, false, record -> {
-                    if (record.offset() >= fromOffset
-                            && !isFinished.test(record.offset())
-                            && (readsAborted || record.transactionOutcome() != TransactionOutcome.ABORTED)) {
-                        lag.incrementAndGet();
-                    }
-                });
-        return lag.get();
+    private RecordScan log(PartitionState partition, boolean readsAborted) {
+        RecordScan log = new PartitionInspection(nodes, GroupTrail.nameOf(partition)).readable(partition, false);
+        return readsAborted ? log : log.without(TransactionOutcome.ABORTED);
     }
 
     private void addDeliveries(
@@ -159,13 +137,14 @@ final class GroupReading {
         SortedMap<String, SharePartitionState> deliveries =
                 ShareGroupInspection.partitionsIfKnown(nodes, group).orElseThrow(() -> unknown(group));
         deliveries.forEach((name, delivered) -> {
-            PartitionState partition = partitions.get(name);
+            PartitionState partition = view.partitionNamed(name);
             // A group with share.isolation.level=read_committed finishes aborted records when it fetches them.
-            long lag = readsAborted && delivered.lag() == 0 && partition != null
-                    ? lag(partition, delivered.startOffset(), true, offset -> delivered
-                            .inFlight(offset)
-                            .filter(records -> records.state().isFinal())
-                            .isPresent())
+            long lag = readsAborted
+                            && delivered.lag() == 0
+                            && partition != null
+                            && partition.highWatermark().isPresent()
+                    ? ShareGroupInspection.unfinished(
+                            log(partition, true), delivered.startOffset(), delivered.inFlight())
                     : delivered.lag();
             if (lag > 0) {
                 unfinished.put(name, lag);
@@ -173,9 +152,11 @@ final class GroupReading {
         });
         for (String name : partitionsOf(subscribed)) {
             SharePartitionState delivered = deliveries.get(name);
-            PartitionState partition = partitions.get(name);
-            long lag = partition == null ? 0 : lag(partition, 0, readsAborted);
-            if ((delivered == null || delivered.lag() < 0) && lag > 0) {
+            PartitionState partition = view.partitionNamed(name);
+            long lag = partition == null || (delivered != null && delivered.lag() >= 0)
+                    ? 0
+                    : lag(partition, 0, readsAborted);
+            if (lag > 0) {
                 unfinished.put(name, lag);
                 withoutOffset.add(name);
             }

@@ -8,6 +8,7 @@ import io.tidemark.internal.nodes.account.Commit;
 import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.Seek;
 import io.tidemark.internal.nodes.account.When;
+import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.observe.inspection.LostCommits;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
@@ -20,22 +21,46 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What the requests of a group's consumers show: what they have received, where they began, and with which isolation. */
-record GroupTrail(GroupState group, Account account, Set<String> readAnonymously) implements LostCommits.Readers {
+final class GroupTrail implements LostCommits.Readers {
+    private final GroupState group;
+    private final Account account;
+    private final Set<String> members;
+    private final Set<String> readAnonymously;
+
+    // The group's own entries by partition, each collected at its first use.
+    private @Nullable Map<TopicPartition, List<Delivery>> deliveries;
+    private @Nullable Map<TopicPartition, List<Seek>> seeks;
+    private @Nullable Map<TopicPartition, List<Commit>> commits;
+
     GroupTrail(GroupState group, Account account) {
-        this(group, account, readAnonymously(group.groupId(), account));
+        this.group = group;
+        this.account = account;
+        this.members = group.members().stream().map(GroupState.Member::clientId).collect(Collectors.toSet());
+        this.readAnonymously = readAnonymously(group.groupId(), account);
+    }
+
+    GroupState group() {
+        return group;
+    }
+
+    Account account() {
+        return account;
     }
 
     /** A consumer that assigns its partitions never names its group if a producer commits for it. Returns the topics of such a group. */
     private static Set<String> readAnonymously(String groupId, Account account) {
         boolean isNamed = account.clients().values().stream()
                 .anyMatch(client -> client.groupId().equals(groupId) && client.hasSent(ApiKey.FETCH));
-        return account.commits().stream()
-                .filter(commit ->
-                        !isNamed && commit.isTransactional() && commit.groupId().equals(groupId))
-                .map(commit -> commit.partition().topic())
-                .collect(Collectors.toSet());
+        return isNamed
+                ? Set.of()
+                : account.commits().stream()
+                        .filter(commit ->
+                                commit.isTransactional() && commit.groupId().equals(groupId))
+                        .map(commit -> commit.partition().topic())
+                        .collect(Collectors.toSet());
     }
 
     static TopicPartition nameOf(PartitionState partition) {
@@ -43,7 +68,7 @@ record GroupTrail(GroupState group, Account account, Set<String> readAnonymously
     }
 
     boolean hasMember(String clientId) {
-        return group.members().stream().anyMatch(member -> member.clientId().equals(clientId));
+        return members.contains(clientId);
     }
 
     /** A consumer that assigns its partitions may name its group for the first time when it commits. */
@@ -65,16 +90,32 @@ record GroupTrail(GroupState group, Account account, Set<String> readAnonymously
     }
 
     List<Delivery> deliveries(TopicPartition partition) {
-        return account.deliveries().stream()
-                .filter(sent -> sent.partition().equals(partition) && sent.fromOffset() < sent.endOffset())
-                .filter(sent -> isOwn(sent.clientId(), sent.groupId(), partition))
-                .toList();
+        if (deliveries == null) {
+            deliveries = account.deliveries().stream()
+                    .filter(sent -> sent.fromOffset() < sent.endOffset()
+                            && isOwn(sent.clientId(), sent.groupId(), sent.partition()))
+                    .collect(Collectors.groupingBy(Delivery::partition));
+        }
+        return deliveries.getOrDefault(partition, List.of());
     }
 
     List<Seek> seeks(TopicPartition partition) {
-        return account.seeks().stream()
-                .filter(seek -> seek.partition().equals(partition) && isOwn(seek.clientId(), seek.groupId(), partition))
-                .toList();
+
+        if (seeks == null) {
+            seeks = account.seeks().stream()
+                    .filter(seek -> isOwn(seek.clientId(), seek.groupId(), seek.partition()))
+                    .collect(Collectors.groupingBy(Seek::partition));
+        }
+        return seeks.getOrDefault(partition, List.of());
+    }
+
+    private List<Commit> commits(TopicPartition partition) {
+        if (commits == null) {
+            commits = account.commits().stream()
+                    .filter(commit -> commit.groupId().equals(group.groupId()))
+                    .collect(Collectors.groupingBy(Commit::partition));
+        }
+        return commits.getOrDefault(partition, List.of());
     }
 
     /** Returns true if the last consumer that had no usable offset for a partition has begun at its end. */
@@ -116,7 +157,7 @@ record GroupTrail(GroupState group, Account account, Set<String> readAnonymously
         // Of the accepted commits of one offset, the account has only the first.
         Stream<Commit> asked =
                 account.clients().values().stream().flatMap(client -> client.askedCommit(nameOf(partition)).stream());
-        return Stream.concat(account.commits().stream(), asked)
+        return Stream.concat(commits(nameOf(partition)).stream(), asked)
                 .filter(commit -> commit.groupId().equals(group.groupId())
                         && commit.partition().equals(nameOf(partition))
                         && commit.offset() == offset)
@@ -140,16 +181,19 @@ record GroupTrail(GroupState group, Account account, Set<String> readAnonymously
         return account.client(clientId).newestLeaderEpoch(when, nameOf(partition), partition.topicId());
     }
 
-    /** Returns where the group has begun to read each partition, by name. A start at the end of the log replaces earlier ones. */
-    Map<String, Long> starts(List<PartitionState> partitions) {
-        Map<TopicPartition, PartitionState> byName = new HashMap<>();
-        partitions.forEach(partition -> byName.put(nameOf(partition), partition));
+    /**
+     * Returns where the group has begun to read each partition in which it has no offset, by name. A start at the end of the log replaces
+     * earlier ones.
+     */
+    Map<String, Long> starts(ClusterView view) {
         Map<String, Long> starts = new HashMap<>();
         for (Seek seek : account.seeks()) {
-            PartitionState partition = byName.get(seek.partition());
-            if (partition != null
-                    && isOwn(seek.clientId(), seek.groupId(), seek.partition())
-                    && newestLeaderEpoch(seek.clientId(), seek.when(), partition) >= 0) {
+            String name = isOwn(seek.clientId(), seek.groupId(), seek.partition())
+                    ? seek.partition().toString()
+                    : null;
+            PartitionState partition =
+                    name == null || group.committed().containsKey(name) ? null : view.partitionNamed(name);
+            if (partition != null && newestLeaderEpoch(seek.clientId(), seek.when(), partition) >= 0) {
                 starts.merge(
                         partition.name(),
                         seek.offset(),

@@ -9,12 +9,12 @@ import io.tidemark.internal.nodes.account.Account.Reader;
 import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.observe.quiet.Obstacle.Kind;
-import io.tidemark.internal.observe.quiet.Route.Entry;
 import io.tidemark.state.PartitionState;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Finds consumers that may still work on records which have left the log since, because it was truncated or the topic was created
@@ -22,12 +22,18 @@ import java.util.Set;
  *
  * @param connected the ids of the clients that have a connection
  */
-record LostRecords(GroupTrail trail, ProofScope scope, LocalClients local, Set<String> connected) {
-    List<Obstacle> atWork(PartitionState partition, List<Entry> records) {
+record LostRecords(
+        GroupTrail trail,
+        Route route,
+        ProofScope scope,
+        LocalClients local,
+        Set<String> connected,
+        Supplier<ClientBeans> beans) {
+    List<Obstacle> atWork(PartitionState partition) {
         Map<String, Delivery> lastByClient = new LinkedHashMap<>();
         trail.deliveries(nameOf(partition)).forEach(sent -> lastByClient.put(sent.clientId(), sent));
         return lastByClient.values().stream()
-                .filter(sent -> scope.isInTest().test(sent.when()) && mayWork(sent, partition, records))
+                .filter(sent -> scope.isInTest().test(sent.when()) && mayWork(sent, partition))
                 .map(sent -> new Obstacle(
                         Kind.UNFINISHED,
                         trail.group().groupId(),
@@ -38,17 +44,17 @@ record LostRecords(GroupTrail trail, ProofScope scope, LocalClients local, Set<S
                 .toList();
     }
 
-    private boolean mayWork(Delivery sent, PartitionState partition, List<Entry> records) {
+    private boolean mayWork(Delivery sent, PartitionState partition) {
         String id = sent.clientId();
         int epoch = trail.newestLeaderEpoch(id, sent.when(), partition);
         if (epoch >= partition.leaderEpoch()) {
             return false;
         }
-        long keptEnd = records.stream()
-                .filter(record -> record.leaderEpoch() > epoch)
-                .mapToLong(Entry::offset)
-                .findFirst()
-                .orElse(partition.highWatermark().orElse(0));
+        if (epoch >= 0
+                && sent.endOffset() <= partition.highWatermark().orElse(0)
+                && !route.hasLaterEpoch(partition, epoch, sent.endOffset())) {
+            return false;
+        }
         Account account = trail.account();
         ClientProfile client = account.client(id);
         // A consumer goes back to an earlier offset only in a poll, and drops what it has fetched.
@@ -56,8 +62,7 @@ record LostRecords(GroupTrail trail, ProofScope scope, LocalClients local, Set<S
                 && account.positions().getOrDefault(new Reader(id, sent.partition()), 0L) < sent.endOffset();
         boolean isTakenOver = trail.deliveries(sent.partition()).stream()
                 .anyMatch(again -> sent.when().isBefore(again.when()) && again.covers(sent.fromOffset()));
-        return (epoch < 0 || keptEnd < sent.endOffset())
-                && !hasGoneBack
+        return !hasGoneBack
                 && !sent.when().isBefore(client.lastJoin())
                 && !local.isIdle(id)
                 && account.clients().values().stream()
@@ -65,6 +70,6 @@ record LostRecords(GroupTrail trail, ProofScope scope, LocalClients local, Set<S
                         .filter(any -> any.id().equals(id) || (!isTakenOver && !any.hasSent(ApiKey.FETCH)))
                         .noneMatch(
                                 any -> trail.hasAskedToCommit(any, sent.partition(), sent.endOffset() - 1, sent.when()))
-                && (connected.contains(id) || ClientBeans.read().clientIds().contains(id));
+                && (connected.contains(id) || beans.get().clientIds().contains(id));
     }
 }

@@ -4,20 +4,23 @@ import static io.tidemark.internal.observe.quiet.GroupTrail.nameOf;
 
 import io.tidemark.broker.faults.network.ClientActivity;
 import io.tidemark.clients.LocalClients;
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.Milestone;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.observe.inspection.GroupSurvey;
+import io.tidemark.internal.observe.inspection.Selection;
 import io.tidemark.internal.observe.inspection.SubscribedGroup;
 import io.tidemark.internal.observe.quiet.Obstacle.Kind;
 import io.tidemark.internal.observe.quiet.Obstacle.Weight;
-import io.tidemark.internal.observe.quiet.Route.Entry;
 import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.TransactionOutcome;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -27,6 +30,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to prove that the input can cause no more output. The proof is in the order of its steps, and needs no delay:
@@ -53,6 +57,7 @@ public final class ProcessingProof {
     private final Steps steps;
     private final List<SubscribedGroup> groups;
     private final List<Obstacle> open = new ArrayList<>();
+    private @Nullable ClientBeans beans;
 
     private ProcessingProof(ClusterNodes nodes, Supplier<Account> accounts, LocalClients local, ProofScope scope) {
         this.scope = scope;
@@ -84,7 +89,7 @@ public final class ProcessingProof {
         checkLogs(before, read);
         open.addAll(steps.withoutCoordinator(before, before));
         open.addAll(steps.absent(groups, allGroups));
-        GroupReading reading = new GroupReading(nodes, before, () -> account);
+        GroupReading reading = new GroupReading(nodes, before);
         Map<SubscribedGroup, GroupWork> work = new LinkedHashMap<>();
         for (SubscribedGroup group : groups) {
             // The coordinator would wait for a paused broker.
@@ -148,30 +153,29 @@ public final class ProcessingProof {
     }
 
     private void checkLogs(ClusterView view, Set<String> read) {
-        for (PartitionState partition : view.partitions()) {
+        Set<String> topics = new HashSet<>(read);
+        topics.add(scope.output());
+        for (PartitionState partition : view.partitionsOf(topics)) {
             boolean isOutput = partition.topic().equals(scope.output());
-            if (isOutput || read.contains(partition.topic())) {
-                QuietCheck.ofPartition(view, partition)
-                        .forEach(obstacle -> open.add(isOutput ? obstacle : obstacle.with(route.weightOf(partition))));
+            for (Obstacle obstacle : QuietCheck.ofPartition(partition)) {
+                open.add(isOutput ? obstacle : obstacle.with(route.weightOf(partition)));
             }
         }
     }
 
     private GroupWork checkOffsets(SubscribedGroup group, GroupReading reading) {
-        GroupTrail trail = new GroupTrail(group.state(), account);
-        GroupWork work = reading.workOf(group, trail.starts(route.partitions()), trail.mayReadAborted());
+        GroupTrail trail = steps.trailOf(group);
+        GroupWork work = reading.workOf(group, trail, trail.starts(before), trail.mayReadAborted());
         OpenWork.ofRebalance(work)
                 .ifPresent(text ->
                         open.add(new Obstacle(Kind.REBALANCING, work.groupId(), text, steps.weightOfRebalance(group))));
-        for (PartitionState partition : route.partitions()) {
-            if (work.unfinished().containsKey(partition.name())) {
-                open.add(new Obstacle(
+        Selection.named(work.unfinished().keySet()).in(before).stream()
+                .sorted(Comparator.comparing(PartitionState::topic).thenComparingInt(PartitionState::partition))
+                .forEach(partition -> open.add(new Obstacle(
                         Kind.UNFINISHED,
                         work.groupId(),
                         OpenWork.ofLag(work, partition.name()) + hintOnRollbacks(trail, partition),
-                        steps.weightOf(group, partition)));
-            }
-        }
+                        steps.weightOf(group, partition))));
         return work;
     }
 
@@ -204,9 +208,11 @@ public final class ProcessingProof {
                         Kind.NO_TOPIC,
                         input,
                         "there is no topic " + input + ". " + new KnownNames("topics", topics).insteadOf(input))));
-        List<String> written = route.of(scope.inputs()).stream()
-                .filter(partition -> !route.records(partition).isEmpty())
-                .map(PartitionState::topic)
+        List<String> written = scope.inputs().stream()
+                .sorted()
+                .filter(input -> before.partitionsOf(input).stream()
+                        .anyMatch(partition ->
+                                Route.first(route.records(partition)).isPresent()))
                 .toList();
         if (written.isEmpty() && holdsSoFar()) {
             boolean isLost = account.writes().stream()
@@ -237,48 +243,54 @@ public final class ProcessingProof {
     }
 
     private void checkReceipt(SubscribedGroup group, GroupWork work) {
-        GroupTrail trail = new GroupTrail(group.state(), account);
+        GroupTrail trail = steps.trailOf(group);
         boolean readsAborted = trail.mayReadAborted();
         for (PartitionState partition : route.of(group.topics())) {
             Weight weight = steps.weightOf(group, partition);
             if (weight == Weight.LEFT_OVER || work.unfinished().containsKey(partition.name())) {
                 continue;
             }
-            List<Entry> records = route.records(partition).stream()
-                    .filter(record -> readsAborted || !record.isAborted())
-                    .toList();
+            RecordScan records = readsAborted
+                    ? route.records(partition)
+                    : route.records(partition).without(TransactionOutcome.ABORTED);
             if (weight == Weight.BETWEEN) {
-                new Receipt(trail, partition).missing(records).ifPresent(open::add);
-                open.addAll(
-                        new LostRecords(trail, scope, local, connected).atWork(partition, route.records(partition)));
+                new Receipt(trail, route, partition).missing(records).ifPresent(open::add);
+                open.addAll(new LostRecords(trail, route, scope, local, connected, this::beans).atWork(partition));
             }
-            new FormerMembers(trail, local, connected)
+            new FormerMembers(trail, local, connected, this::beans)
                     .atWork(nameOf(partition), records)
                     .forEach(obstacle -> open.add(obstacle.with(weight)));
         }
     }
 
+    /** Reads the clients of this JVM once for all partitions. */
+    private ClientBeans beans() {
+        if (beans == null) {
+            beans = ClientBeans.read();
+        }
+        return beans;
+    }
+
     /** The account has no deliveries to share groups. */
     private void checkShareReceipt(ClusterNodes nodes, SubscribedGroup group) {
+        ShareReceipt receipt = new ShareReceipt(nodes, group.state().groupId());
         for (PartitionState partition : route.of(group.topics())) {
             if (steps.weightOf(group, partition) == Weight.BETWEEN) {
-                steps.storingShareState(group, partition)
-                        .flatMap(store -> new ShareReceipt(group.state().groupId(), partition)
-                                .missing(nodes, store, route.records(partition)))
+                Steps.storingShareState(group, partition, before)
+                        .flatMap(store -> receipt.missing(route, partition, store))
                         .ifPresent(open::add);
             }
         }
     }
 
     private void checkEnds(ClusterView after, Set<String> read) {
-        Map<String, PartitionState> earlier = new HashMap<>();
-        route.partitions().forEach(partition -> earlier.put(partition.name(), partition));
-        for (PartitionState now : after.partitions()) {
-            PartitionState then = earlier.get(now.name());
+        for (PartitionState now : after.partitionsOf(read)) {
+            List<PartitionState> earlier = before.partitionsOf(now.topic());
+            PartitionState then = now.partition() < earlier.size() ? earlier.get(now.partition()) : null;
             boolean isSame = then != null
                     && then.topicId().equals(now.topicId())
                     && then.highWatermark().equals(now.highWatermark());
-            if (!isSame && read.contains(now.topic())) {
+            if (!isSame) {
                 open.add(new Obstacle(
                         Kind.NEW_RECORDS,
                         now.name(),

@@ -1,10 +1,10 @@
 package io.tidemark.internal.observe.quiet;
 
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.state.PartitionState;
-import io.tidemark.state.ReplicaRecord;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 /**
@@ -14,7 +14,7 @@ import java.util.function.Predicate;
  * @param groups the only groups that count; empty if the test has named none
  * @param output the topic that the assertion checks
  * @param needsNewInput true if input from before the test proves nothing
- * @param newRecords selects the records of a partition that were appended during the test
+ * @param newRecords selects the records of a log that were appended during the test
  * @param extraWaits the times of the {@link ExtraWaits} for the same inputs and output
  */
 public record ProofScope(
@@ -23,7 +23,7 @@ public record ProofScope(
         String output,
         boolean needsNewInput,
         Predicate<When> isInTest,
-        Function<PartitionState, Predicate<ReplicaRecord>> newRecords,
+        BiFunction<PartitionState, RecordScan, RecordScan> newRecords,
         List<Predicate<When>> extraWaits) {
     boolean isOnlyOutput(String topic) {
         return topic.equals(output) && !inputs.contains(topic);

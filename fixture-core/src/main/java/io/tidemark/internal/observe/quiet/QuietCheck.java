@@ -131,15 +131,16 @@ public final class QuietCheck {
         GroupSurvey.Result survey = GroupSurvey.all(nodes);
         survey.incomplete().forEach(broker -> unknown.add(broker + " has not told all of its groups"));
         Account account = accounts.get();
-        GroupReading reading = new GroupReading(nodes, view, () -> account);
-        List<PartitionState> partitions = view.partitions();
+        GroupReading reading = new GroupReading(nodes, view);
         List<GroupWork> groups = new ArrayList<>();
         for (SubscribedGroup group : survey.groups()) {
+            GroupTrail trail = new GroupTrail(group.state(), account);
             try {
                 groups.add(reading.workOf(
                         hasOnlyOffsets.test(group.state(), account)
                                 ? new GroupInput(group, Set.of(), true)
-                                : GroupInput.of(group, account, partitions)));
+                                : GroupInput.of(group, trail, view),
+                        trail));
             } catch (GroupReading.UnreadGroup e) {
                 unknown.add(String.valueOf(e.getMessage()));
             }
@@ -150,7 +151,7 @@ public final class QuietCheck {
     /** Returns the leader epoch of each partition whose leader is ready. */
     private static Map<String, Integer> leaderEpochs(ClusterView view) {
         return view.partitions().stream()
-                .filter(partition -> view.hasLeaderInOffice(partition.topic(), partition.partition()))
+                .filter(ClusterView::hasLeaderInOffice)
                 .collect(Collectors.toMap(PartitionState::name, PartitionState::leaderEpoch));
     }
 
@@ -176,15 +177,15 @@ public final class QuietCheck {
             result.unknown().add("no node answers with metadata");
         }
         view.partitions().stream()
-                .flatMap(partition -> ofPartition(view, partition).stream())
+                .flatMap(partition -> ofPartition(partition).stream())
                 .forEach(obstacle ->
                         (obstacle.kind() == Kind.NO_LEADER ? result.unknown() : result.work()).add(obstacle.text()));
     }
 
-    static List<Obstacle> ofPartition(ClusterView view, PartitionState partition) {
-        String name = partition.name();
-        if (!view.hasLeaderInOffice(partition.topic(), partition.partition())) {
-            return List.of(new Obstacle(Kind.NO_LEADER, name, name + " has no leader that is ready"));
+    static List<Obstacle> ofPartition(PartitionState partition) {
+        if (!ClusterView.hasLeaderInOffice(partition)) {
+            return List.of(
+                    new Obstacle(Kind.NO_LEADER, partition.name(), partition.name() + " has no leader that is ready"));
         }
         List<Obstacle> open = new ArrayList<>();
         long highWatermark = partition.highWatermark().orElse(0);
@@ -193,13 +194,16 @@ public final class QuietCheck {
         if (end.orElse(0) > highWatermark && !InternalTopics.contains(partition.topic())) {
             open.add(new Obstacle(
                     Kind.NOT_REPLICATED,
-                    name,
-                    name + " has records that the ISR has not replicated yet, from offset " + highWatermark));
+                    partition.name(),
+                    partition.name() + " has records that the ISR has not replicated yet, from offset "
+                            + highWatermark));
         }
         long stable = partition.lastStableOffset().orElse(highWatermark);
         if (stable < highWatermark) {
             open.add(new Obstacle(
-                    Kind.OPEN_TRANSACTION, name, name + " has records of an open transaction, from offset " + stable));
+                    Kind.OPEN_TRANSACTION,
+                    partition.name(),
+                    partition.name() + " has records of an open transaction, from offset " + stable));
         }
         return open;
     }

@@ -3,11 +3,14 @@ package io.tidemark.internal.observe.quiet;
 import static io.tidemark.internal.observe.quiet.GroupTrail.nameOf;
 
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.Seek;
 import io.tidemark.internal.observe.quiet.Obstacle.Kind;
-import io.tidemark.internal.observe.quiet.Route.Entry;
 import io.tidemark.state.PartitionState;
+import io.tidemark.state.ReplicaRecord;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +27,7 @@ final class Receipt {
 
     private final GroupTrail trail;
     private final PartitionState partition;
+    private final Route route;
     private final TopicPartition name;
     private final List<Delivery> deliveries;
     private final List<Seek> seeks;
@@ -31,7 +35,15 @@ final class Receipt {
     /** How far the group has come in a log that had no records of a later leader epoch, by that epoch. */
     private final Map<Integer, Long> endOffsets = new HashMap<>();
 
-    Receipt(GroupTrail trail, PartitionState partition) {
+    /** A record without its content. */
+    private record Entry(long offset, int leaderEpoch) {
+        Entry(ReplicaRecord record) {
+            this(record.offset(), record.leaderEpoch());
+        }
+    }
+
+    Receipt(GroupTrail trail, Route route, PartitionState partition) {
+        this.route = route;
         this.trail = trail;
         this.partition = partition;
         this.name = nameOf(partition);
@@ -42,22 +54,63 @@ final class Receipt {
                 trail.newestLeaderEpoch(seek.clientId(), seek.when(), partition), seek.offset(), Math::max));
     }
 
-    /** @param records those that the group must have received, and that lie below its offset */
-    Optional<Obstacle> missing(List<Entry> records) {
+    /**
+     * Reads only the offsets that no delivery has covered, and those that a truncation has given to other records.
+     *
+     * @param records those that the group must have received, and that lie below its offset
+     */
+    Optional<Obstacle> missing(RecordScan records) {
         NavigableMap<Long, Entry> open = new TreeMap<>();
-        // If deliveries are forgotten, only a known start at the end of the log shows that records were skipped.
-        long knownEnd = trail.account().hasAllReads()
+        records.below(endOfReusedOffsets()).forEach(record -> {
+            if (hasReusedOffset(new Entry(record))) {
+                open.put(record.offset(), new Entry(record));
+            }
+        });
+        firstUndelivered(records.below(knownEnd())).ifPresent(record -> open.put(record.offset(), new Entry(record)));
+        return open.isEmpty() ? Optional.empty() : missing(open);
+    }
+
+    /** Returns an offset above all records that have {@linkplain #hasReusedOffset a reused offset}; 0 if there is none. */
+    private long endOfReusedOffsets() {
+        long end = 0;
+        for (Map.Entry<Integer, Long> reached : endOffsets.entrySet()) {
+            if (route.hasLaterEpoch(partition, reached.getKey(), reached.getValue())) {
+                end = Math.max(end, reached.getValue());
+            }
+        }
+        return end;
+    }
+
+    /** If deliveries are forgotten, only a known start at the end of the log shows that records were skipped. */
+    private long knownEnd() {
+        return trail.account().hasAllReads()
                 ? Long.MAX_VALUE
                 : seeks.stream()
                         .filter(seek -> seek.origin() == Seek.Origin.LATEST)
                         .mapToLong(Seek::offset)
                         .min()
                         .orElse(0);
-        for (Entry record : records) {
-            if (record.offset() < knownEnd || hasReusedOffset(record)) {
-                open.put(record.offset(), record);
+    }
+
+    private Optional<ReplicaRecord> firstUndelivered(RecordScan records) {
+        List<Delivery> sorted = new ArrayList<>(deliveries);
+        sorted.sort(Comparator.comparingLong(Delivery::fromOffset));
+        long deliveredEnd = 0;
+        for (Delivery sent : sorted) {
+            if (sent.fromOffset() > deliveredEnd) {
+                Optional<ReplicaRecord> skipped =
+                        Route.first(records.from(deliveredEnd).below(sent.fromOffset()));
+                if (skipped.isPresent()) {
+                    return skipped;
+                }
             }
+            deliveredEnd = Math.max(deliveredEnd, sent.endOffset());
         }
+        return Route.first(records.from(deliveredEnd));
+    }
+
+    /** @param open the records that may not have been received, by offset */
+    private Optional<Obstacle> missing(NavigableMap<Long, Entry> open) {
         String groupId = trail.group().groupId();
         for (Delivery sent : deliveries) {
             int epoch = epochOf(sent);

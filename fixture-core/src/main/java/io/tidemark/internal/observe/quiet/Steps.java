@@ -1,6 +1,5 @@
 package io.tidemark.internal.observe.quiet;
 
-import io.tidemark.broker.coordinator.CoordinatorPartition;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.share.state.ShareKey;
 import io.tidemark.broker.types.InternalTopics;
@@ -9,6 +8,7 @@ import io.tidemark.clients.LocalClients;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.internal.nodes.node.ClusterView;
+import io.tidemark.internal.observe.inspection.Selection;
 import io.tidemark.internal.observe.inspection.SubscribedGroup;
 import io.tidemark.internal.observe.quiet.Obstacle.Kind;
 import io.tidemark.internal.observe.quiet.Obstacle.Weight;
@@ -16,8 +16,10 @@ import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -26,10 +28,27 @@ import java.util.stream.Stream;
 /**
  * Chooses the groups that may be steps between the input and the output: those that the test has named, or else all that read more
  * than the output.
- *
- * @param connected the ids of the clients that have a connection
  */
-record Steps(ProofScope scope, Account account, LocalClients local, Set<String> connected, Route route) {
+final class Steps {
+    private final ProofScope scope;
+    private final Account account;
+    private final LocalClients local;
+    private final Set<String> connected;
+    private final Route route;
+    private final Map<String, Traffic> traffic = new HashMap<>();
+
+    /** What the account shows of a group. */
+    private record Traffic(GroupTrail trail, Set<String> clients, GroupProgress progress) {}
+
+    /** @param connected the ids of the clients that have a connection */
+    Steps(ProofScope scope, Account account, LocalClients local, Set<String> connected, Route route) {
+        this.scope = scope;
+        this.account = account;
+        this.local = local;
+        this.connected = connected;
+        this.route = route;
+    }
+
     /** Returns the steps among the groups, each with all topics that it reads. */
     List<SubscribedGroup> among(List<SubscribedGroup> groups, ClusterView view) {
         return groups.stream()
@@ -45,7 +64,9 @@ record Steps(ProofScope scope, Account account, LocalClients local, Set<String> 
     private Optional<SubscribedGroup> asStep(SubscribedGroup group) {
         GroupState state = group.state();
         Set<String> topics = new TreeSet<>(group.topics());
-        Stream.concat(state.committed().keySet().stream(), state.assigned().stream())
+        Stream.concat(
+                        state.committed().keySet().stream(),
+                        state.members().stream().flatMap(member -> member.assigned().stream()))
                 .filter(name -> name.contains("-"))
                 .forEach(name -> topics.add(name.substring(0, name.lastIndexOf('-'))));
         // The coordinator forgets the subscription of a member that has left.
@@ -68,14 +89,24 @@ record Steps(ProofScope scope, Account account, LocalClients local, Set<String> 
         return !isDownstream && !clients.stream().allMatch(local::isObserver);
     }
 
+    GroupTrail trailOf(SubscribedGroup step) {
+        return trafficOf(step.state()).trail();
+    }
+
     private Set<String> clientsOf(GroupState group) {
-        Set<String> clients = new HashSet<>();
-        group.members().forEach(member -> clients.add(member.clientId()));
-        new GroupTrail(group, account)
-                .consumers().stream()
-                        .filter(client -> scope.isInTest().test(client.lastSeen()))
-                        .forEach(client -> clients.add(client.id()));
-        return clients;
+        return trafficOf(group).clients();
+    }
+
+    private Traffic trafficOf(GroupState group) {
+        return traffic.computeIfAbsent(group.groupId(), id -> {
+            GroupTrail trail = new GroupTrail(group, account);
+            Set<String> clients = new HashSet<>();
+            group.members().forEach(member -> clients.add(member.clientId()));
+            trail.consumers().stream()
+                    .filter(client -> scope.isInTest().test(client.lastSeen()))
+                    .forEach(client -> clients.add(client.id()));
+            return new Traffic(trail, clients, new GroupProgress(trail, route, scope));
+        });
     }
 
     /** Returns how much it matters that a group finishes a partition. */
@@ -93,9 +124,7 @@ record Steps(ProofScope scope, Account account, LocalClients local, Set<String> 
         if (weight == Weight.BESIDE && !isDownstream) {
             return weight;
         }
-        return new GroupProgress(new GroupTrail(group.state(), account), scope).worksOn(partition)
-                ? Weight.IN_PROGRESS
-                : Weight.LEFT_OVER;
+        return trafficOf(group.state()).progress().worksOn(partition) ? Weight.IN_PROGRESS : Weight.LEFT_OVER;
     }
 
     /** Returns how much it matters that a group ends its rebalance, during which the coordinator may not tell its topics. */
@@ -168,34 +197,27 @@ record Steps(ProofScope scope, Account account, LocalClients local, Set<String> 
         List<PartitionState> needed = new ArrayList<>();
         for (PartitionState read : route.of(group.topics())) {
             needed.add(read);
-            storingShareState(group, read).ifPresent(needed::add);
+            storingShareState(group, read, view).ifPresent(needed::add);
         }
         return needed.stream()
-                .filter(partition -> !route.isReady(partition))
-                .flatMap(partition -> QuietCheck.ofPartition(view, partition).stream())
+                .filter(partition -> !Route.isReady(partition))
+                .flatMap(partition -> QuietCheck.ofPartition(partition).stream())
                 .map(obstacle -> obstacle.with(route.weightOf(group.topics())))
                 .toList();
     }
 
     /** Returns the partition that stores how far a share group has come in another. */
-    Optional<PartitionState> storingShareState(SubscribedGroup group, PartitionState read) {
-        List<PartitionState> stores = route.of(List.of(InternalTopics.SHARE_GROUP_STATE));
+    static Optional<PartitionState> storingShareState(SubscribedGroup group, PartitionState read, ClusterView view) {
         String key = new ShareKey(group.state().groupId(), Uuid.fromString(read.topicId()), read.partition())
                 .coordinatorKey();
-        return stores.stream()
-                .filter(store -> store.partition() == CoordinatorPartition.of(key, stores.size()))
+        return Selection.storing(InternalTopics.SHARE_GROUP_STATE, key).in(view).stream()
                 .findFirst();
     }
 
     /** Returns the partition that stores a group, if its leader is ready. */
     private static Optional<PartitionState> storing(String groupId, ClusterView view) {
-        String topic = InternalTopics.CONSUMER_OFFSETS;
-        var metadata = view.metadata();
-        var image = metadata == null ? null : metadata.topic(topic);
-        if (image == null) {
-            return Optional.empty();
-        }
-        int number = CoordinatorPartition.of(groupId, image.partitions().size());
-        return view.hasLeaderInOffice(topic, number) ? Optional.of(view.partition(topic, number)) : Optional.empty();
+        return Selection.storing(InternalTopics.CONSUMER_OFFSETS, groupId).in(view).stream()
+                .filter(ClusterView::hasLeaderInOffice)
+                .findFirst();
     }
 }

@@ -7,9 +7,11 @@ import io.tidemark.state.OffsetCommit;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -22,6 +24,9 @@ final class GroupChanges {
     private final Map<String, Member> members = new LinkedHashMap<>();
     private final SortedMap<String, Long> committed;
     private final List<GroupState> states = new ArrayList<>();
+    /** The partitions whose last commit is in no state yet. They share one, because each state has a copy of all offsets. */
+    private final Set<String> unkept = new HashSet<>();
+
     private int generation = -1;
 
     GroupChanges(GroupState first, TopicNames topics) {
@@ -32,7 +37,15 @@ final class GroupChanges {
     }
 
     List<GroupState> states() {
+        keepCommits();
         return states;
+    }
+
+    private void keepCommits() {
+        if (!unkept.isEmpty()) {
+            unkept.clear();
+            keep(false);
+        }
     }
 
     /** Takes a record that the first state includes. */
@@ -42,6 +55,11 @@ final class GroupChanges {
     }
 
     void read(ReplicaRecord record) {
+
+        if (GroupTimeline.groupOf(record.key()) != null
+                || AssignmentTimeline.leaver(record).isPresent()) {
+            keepCommits();
+        }
         // The records after it in its batch complete the change, for example when a static member is replaced.
         AssignmentTimeline.leaver(record).ifPresent(members::remove);
         assignments
@@ -67,8 +85,11 @@ final class GroupChanges {
         if (record.transactionOutcome() == TransactionOutcome.PLAIN
                 || record.transactionOutcome() == TransactionOutcome.COMMITTED) {
             for (OffsetCommit commit : GroupTimeline.commits(first.groupId(), "", List.of(record))) {
+                if (unkept.contains(commit.partition())) {
+                    keepCommits();
+                }
                 committed.put(commit.partition(), commit.offset());
-                keep(false);
+                unkept.add(commit.partition());
             }
         }
     }

@@ -2,7 +2,6 @@ package io.tidemark.internal.observe.timeline;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.tidemark.broker.coordinator.CoordinatorPartition;
 import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.group.ConsumerGroupMetadataValue;
 import io.tidemark.broker.protocol.group.GroupMetadataKey;
@@ -11,12 +10,8 @@ import io.tidemark.broker.protocol.group.OffsetCommitKey;
 import io.tidemark.broker.protocol.group.OffsetCommitValue;
 import io.tidemark.broker.protocol.group.ShareGroupMetadataValue;
 import io.tidemark.broker.protocol.group.StreamsGroupMetadataValue;
-import io.tidemark.broker.types.InternalTopics;
-import io.tidemark.broker.types.TopicPartition;
-import io.tidemark.internal.nodes.node.ClusterNodes;
-import io.tidemark.internal.observe.inspection.PartitionInspection;
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.state.OffsetCommit;
-import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TimelineEvent;
 import io.tidemark.state.TimelineEvent.Kind;
@@ -25,6 +20,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the history of groups from the records of {@code __consumer_offsets}. */
@@ -45,26 +41,13 @@ public final class GroupTimeline {
                 : coordinator.value(new OffsetCommitValue()).metadata();
     }
 
-    /** Returns the last generation committed to the log; empty if the group has none or was deleted. */
-    public static OptionalInt generation(ClusterNodes nodes, String groupId) {
-        List<PartitionState> partitions = nodes.view().partitions().stream()
-                .filter(state -> state.topic().equals(InternalTopics.CONSUMER_OFFSETS))
-                .toList();
-        if (partitions.isEmpty()) {
-            return OptionalInt.empty();
-        }
-        PartitionInspection partition = new PartitionInspection(
-                nodes,
-                new TopicPartition(
-                        InternalTopics.CONSUMER_OFFSETS, CoordinatorPartition.of(groupId, partitions.size())));
-        OptionalInt last = OptionalInt.empty();
-        for (ReplicaRecord record : partition.committedRecords()) {
-            if (groupId.equals(groupOf(record.key()))) {
-                CoordinatorRecord coordinator = CoordinatorRecord.of(record);
-                last = coordinator == null ? OptionalInt.empty() : OptionalInt.of(generation(coordinator));
-            }
-        }
-        return last;
+    /** Returns the last generation in the log that stores a group; empty if the group has none or was deleted. */
+    public static OptionalInt generation(RecordScan log, String groupId) {
+        AtomicReference<@Nullable CoordinatorRecord> last = new AtomicReference<>();
+        log.where(record -> groupId.equals(groupOf(record.key())))
+                .forEach(record -> last.set(CoordinatorRecord.of(record)));
+        CoordinatorRecord group = last.get();
+        return group == null ? OptionalInt.empty() : OptionalInt.of(generation(group));
     }
 
     /** Returns the generation of a classic group, or the group epoch of another group. */

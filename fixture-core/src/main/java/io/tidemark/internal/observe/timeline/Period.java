@@ -1,7 +1,6 @@
 package io.tidemark.internal.observe.timeline;
 
 import io.netty.buffer.ByteBuf;
-import io.tidemark.broker.coordinator.CoordinatorPartition;
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.faults.control.NodeReport;
 import io.tidemark.broker.protocol.ApiMessage;
@@ -12,11 +11,13 @@ import io.tidemark.broker.protocol.metadata.TopicRecord;
 import io.tidemark.broker.record.LogRecord;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.content.files.ReplicaFiles;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.internal.observe.inspection.PartitionInspection;
+import io.tidemark.internal.observe.inspection.Selection;
 import io.tidemark.state.ClusterState;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.NodeState;
@@ -26,6 +27,7 @@ import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionSnapshot;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,11 +41,15 @@ import java.util.stream.Collectors;
  * logs, so no clock matters. A returned state is the given one with the logged changes; what no log has stays as given.
  */
 public final class Period {
+    private static final RecordScan NOTHING = RecordScan.of((fromOffset, take) -> {});
+
     private final ClusterNodes nodes;
     private final ClusterView from;
     private final ClusterView to;
     private final Map<Node, Integer> outagesBefore;
     private final List<ApiMessage> decisions = new ArrayList<>();
+    /** The changes among the decisions, by topic id and partition number. */
+    private final Map<String, List<PartitionChangeRecord>> changes = new HashMap<>();
 
     private Period(ClusterNodes nodes, ClusterView from, Map<Node, Integer> outagesBefore) {
         this.nodes = nodes;
@@ -68,18 +74,28 @@ public final class Period {
         if (before == null || newest == null || !nodes.node(newest.nodeId()).hasFiles()) {
             return;
         }
-        ReplicaFiles.forEachIntactBatch(nodes.node(newest.nodeId()).file(MetadataTimeline.METADATA_FOLDER), batch -> {
-            if (!batch.isControl()
-                    && batch.lastOffset() > before.lastOffset()
-                    && batch.lastOffset() <= newest.metadata().lastOffset()) {
-                for (LogRecord record : batch.records()) {
-                    ByteBuf value = record.value();
-                    if (value != null) {
-                        decisions.add(MetadataRecordSerde.read(value).message());
+        ReplicaFiles.intactBatches(nodes.node(newest.nodeId()).file(MetadataTimeline.METADATA_FOLDER))
+                .read(before.lastOffset() + 1, batch -> {
+                    if (!batch.isControl()
+                            && batch.lastOffset() > before.lastOffset()
+                            && batch.lastOffset() <= newest.metadata().lastOffset()) {
+                        for (LogRecord record : batch.records()) {
+                            ByteBuf value = record.value();
+                            if (value != null) {
+                                add(MetadataRecordSerde.read(value).message());
+                            }
+                        }
                     }
-                }
-            }
-        });
+                    return true;
+                });
+    }
+
+    private void add(ApiMessage decision) {
+        decisions.add(decision);
+        if (decision instanceof PartitionChangeRecord change) {
+            changes.computeIfAbsent(change.topicId() + "-" + change.partitionId(), key -> new ArrayList<>())
+                    .add(change);
+        }
     }
 
     /** Returns true if a topic of this name was created or deleted. */
@@ -95,13 +111,10 @@ public final class Period {
     public List<PartitionState> of(PartitionState first) {
         List<PartitionState> states = new ArrayList<>();
         PartitionState state = in(from, first.topic(), first.partition()).orElse(first);
-        for (ApiMessage decision : decisions) {
-            if (decision instanceof PartitionChangeRecord change
-                    && change.partitionId() == state.partition()
-                    && change.topicId().toString().equals(state.topicId())) {
-                state = MetadataTimeline.changed(state, change);
-                states.add(state);
-            }
+        for (PartitionChangeRecord change :
+                changes.getOrDefault(state.topicId() + "-" + state.partition(), List.of())) {
+            state = MetadataTimeline.changed(state, change);
+            states.add(state);
         }
         return states;
     }
@@ -109,10 +122,10 @@ public final class Period {
     /** Returns a cluster with each change of a partition, each node that was out for a time, and an election. */
     public List<ClusterState> of(ClusterState first) {
         List<ClusterState> states = new ArrayList<>();
-        for (PartitionState partition : first.partitions()) {
-            for (PartitionState changed : of(partition)) {
+        for (int index = 0; index < first.partitions().size(); index++) {
+            for (PartitionState changed : of(first.partitions().get(index))) {
                 List<PartitionState> all = new ArrayList<>(first.partitions());
-                all.set(all.indexOf(partition), changed);
+                all.set(index, changed);
                 states.add(new ClusterState(first.clusterId(), first.nodes(), first.controller(), all, first.seed()));
             }
         }
@@ -146,49 +159,58 @@ public final class Period {
 
     /** Returns a group after each rebalance, each new assignment and each commit. */
     public List<GroupState> of(GroupState first) {
-        GroupChanges changes = new GroupChanges(first, TopicNames.of(to.metadata()));
-        storing(InternalTopics.CONSUMER_OFFSETS, first.groupId())
-                .ifPresent(partition -> read(partition, changes::readEarlier, changes::read));
-        return changes.states();
+        GroupChanges group = new GroupChanges(first, TopicNames.of(to.metadata()));
+        for (PartitionState stored : Selection.storing(InternalTopics.CONSUMER_OFFSETS, first.groupId())
+                .in(to)) {
+            long startOffset = startOffset(stored);
+            logIfGrown(stored).forEach(record -> {
+                if (record.offset() < startOffset) {
+                    group.readEarlier(record);
+                } else {
+                    group.read(record);
+                }
+            });
+        }
+        return group.states();
     }
 
     /** Returns a transactional id with each state and each set of partitions that its coordinator has logged. */
     public List<TransactionSnapshot> of(TransactionSnapshot first) {
         List<TransactionSnapshot> states = new ArrayList<>();
-        storing(InternalTopics.TRANSACTION_STATE, first.transactionalId())
-                .ifPresent(
-                        partition -> read(partition, record -> {}, record -> TransactionTimeline.changed(first, record)
-                                .ifPresent(states::add)));
+        for (PartitionState stored : Selection.storing(InternalTopics.TRANSACTION_STATE, first.transactionalId())
+                .in(to)) {
+            forEachNewRecord(stored.name(), record -> TransactionTimeline.changed(first, record)
+                    .ifPresent(states::add));
+        }
         return states;
     }
 
     /** Passes on the records that the high watermark of a partition, such as {@code orders-0}, has passed. */
     public void forEachNewRecord(String partitionName, Consumer<ReplicaRecord> take) {
-        to.partitions().stream()
-                .filter(partition -> partition.name().equals(partitionName))
-                .forEach(partition -> read(partition, record -> {}, take));
+        newRecords(partitionName).forEach(take);
     }
 
-    private Optional<PartitionState> storing(String topic, String id) {
-        long count = to.partitions().stream()
-                .filter(partition -> partition.topic().equals(topic))
-                .count();
-        return count == 0 ? Optional.empty() : in(to, topic, CoordinatorPartition.of(id, (int) count));
+    /** Selects the records of {@link #forEachNewRecord}. */
+    public RecordScan newRecords(String partitionName) {
+        PartitionState now = to.partitionNamed(partitionName);
+        return now == null ? NOTHING : logIfGrown(now).from(startOffset(now));
     }
 
     private static Optional<PartitionState> in(ClusterView view, String topic, int partition) {
         return Optional.ofNullable(view.metadata() == null ? null : view.partitionOrNull(topic, partition));
     }
 
-    private void read(PartitionState now, Consumer<ReplicaRecord> earlier, Consumer<ReplicaRecord> within) {
-        long startOffset = in(from, now.topic(), now.partition())
+    private long startOffset(PartitionState now) {
+        return in(from, now.topic(), now.partition())
                 .map(before -> before.highWatermark().orElse(Long.MAX_VALUE))
                 .orElse(0L);
-        if (now.highWatermark().orElse(0) > startOffset
-                && nodes.broker(now.leader().orElseThrow()).hasFiles()) {
-            new PartitionInspection(nodes, new TopicPartition(now.topic(), now.partition()))
-                    .forEachReadable(
-                            now, false, record -> (record.offset() < startOffset ? earlier : within).accept(record));
-        }
+    }
+
+    /** Selects all records of a partition, or none if it has no new ones. */
+    private RecordScan logIfGrown(PartitionState now) {
+        return now.highWatermark().orElse(0) > startOffset(now)
+                        && nodes.broker(now.leader().orElseThrow()).hasFiles()
+                ? new PartitionInspection(nodes, new TopicPartition(now.topic(), now.partition())).readable(now, false)
+                : NOTHING;
     }
 }
