@@ -28,6 +28,8 @@ public final class FeatureBenchmark {
         all.addAll(LogSeries.all());
         all.addAll(GroupSeries.all());
         all.addAll(FaultSeries.all());
+        all.addAll(RegistrySeries.all());
+        all.addAll(ProgramSeries.all());
         return all;
     }
 
