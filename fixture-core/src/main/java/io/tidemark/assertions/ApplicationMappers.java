@@ -20,6 +20,9 @@ record ApplicationMappers(Class<?> type, List<Object> candidates, List<JsonWrite
 
     /** Returns the mappers of the serializers that may have written a record, and are declared most closely for the class. */
     List<Object> writersOf(String topic, ReplicaRecord record) {
+        if (writers.isEmpty()) {
+            return List.of();
+        }
         List<JsonWriter> possible = writers.stream()
                 .filter(writer -> writer.mayHaveWritten().test(topic, record))
                 .toList();

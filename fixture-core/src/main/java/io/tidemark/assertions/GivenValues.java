@@ -3,11 +3,13 @@ package io.tidemark.assertions;
 import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.state.ReplicaRecord;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * @param tombstone the text that stands for a tombstone in the comparison and in its message
  */
 record GivenValues(List<String> texts, String tombstone) {
+    /** Up to this number, comparing a text with the given ones is faster than its hash, which has to read all of it. */
+    private static final int MAX_COMPARED = 16;
+
     /** Java passes a single null as the array itself. */
     static GivenValues of(@Nullable String @Nullable [] values) {
         List<@Nullable String> all = values == null ? Collections.singletonList(null) : Arrays.asList(values);
@@ -29,26 +34,23 @@ record GivenValues(List<String> texts, String tombstone) {
         return value == null ? tombstone : value;
     }
 
-    List<String> textsOf(List<ReplicaRecord> records) {
-        return records.stream()
-                .map(record -> textOf(ReplicaRecords.exactValue(record)))
-                .toList();
+    List<String> textsOf(List<String> values) {
+        List<String> texts = new ArrayList<>(values.size());
+        values.forEach(value -> texts.add(textOf(value)));
+        return texts;
     }
 
-    /** Returns the given values that the records have, or those that they lack. */
-    List<String> filter(TopicRecords records, boolean isThere) {
-        Set<String> seen = new HashSet<>(textsOf(records.inOrder()));
-        return texts.stream().filter(text -> seen.contains(text) == isThere).toList();
+    String textOf(ReplicaRecord record) {
+        return textOf(ReplicaRecords.exactValue(record));
     }
 
-    /** Returns how the records differ from exactly the given values. */
-    Mismatch mismatchOf(TopicRecords records) {
-        List<String> seen = textsOf(records.inOrder());
-        return mismatchOf(records, Difference.without(texts, seen), Difference.without(seen, texts));
+    /** Returns an empty map in which texts are found quickly, if it gets about this many. */
+    static <V> Map<String, V> mapFor(int count) {
+        return count <= MAX_COMPARED ? new TreeMap<>() : new HashMap<>(count / 3 * 4 + 4);
     }
 
-    Mismatch mismatchOf(TopicRecords records, List<String> missing, List<String> unexpected) {
-        return new Mismatch.Values(records.name(), records.inOrder().size(), plain(missing), plain(unexpected));
+    Mismatch mismatchOf(String topic, long actualCount, List<String> missing, Sample unexpected) {
+        return new Mismatch.Values(topic, actualCount, plain(missing), plain(unexpected.first()), unexpected.count());
     }
 
     /** The diagnosis knows a tombstone as {@code "null"}. */

@@ -1,29 +1,25 @@
 package io.tidemark.assertions;
 
 import io.tidemark.assertions.RecordCheck.Claim;
-import io.tidemark.assertions.RecordCheck.Miss;
-import io.tidemark.assertions.RecordReading.Part;
+import io.tidemark.assertions.RecordReading.Unreadable;
 import io.tidemark.broker.text.JsonReader;
 import io.tidemark.broker.text.JsonValue;
 import io.tidemark.broker.text.JsonValue.JsonEither;
 import io.tidemark.broker.text.JsonValue.JsonLiteral;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.internal.content.secrets.SecretRule;
-import io.tidemark.internal.nodes.account.Mismatch;
-import io.tidemark.internal.support.json.JsonDifferences;
+import io.tidemark.internal.content.records.HeapBudget;
 import io.tidemark.internal.support.json.JsonIndex;
 import io.tidemark.internal.support.json.JsonMatching;
 import io.tidemark.internal.support.json.Pairing;
+import io.tidemark.state.ReplicaRecord;
 import java.text.ParseException;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +40,11 @@ import org.jspecify.annotations.Nullable;
  */
 @ApiStatus.Experimental
 public final class JsonValuesAssert {
-    private static final int MAX_EXPLAINED = 3;
-    private static final int MAX_DIFFERENCES = 10;
+    /** Estimates the memory of a field or element of an expected value, with its place in the index. */
+    private static final int FIELD_BYTES = 280;
+
+    private static final int MATCH_BYTES = 16;
+
     private static final JsonValue GIVEN_NULL = new JsonLiteral("tombstone");
     private static final JsonValue TOMBSTONE = new JsonEither(GIVEN_NULL, new JsonLiteral("null"));
 
@@ -77,12 +76,25 @@ public final class JsonValuesAssert {
     public JsonValuesAssert contains(@Nullable String @Nullable ... json) {
         List<JsonValue> expected = atLeastOne(json);
         JsonIndex index = new JsonIndex(expected, matching);
-        return verify("with each of " + Difference.shown(expected), false, records -> {
-            JsonIndex.Search search = index.search();
-            records.forEach(record -> search.add(valueOf(record)));
-            List<JsonValue> missing = search.missing();
-            return missOf(records, missing, List.of(), () -> explained(missing, records));
-        });
+        return verify(
+                "with each of " + Difference.shown(expected), false, reading -> new TypedTally<>(name(), reading) {
+                    private final JsonIndex.Search search = index.search();
+
+                    @Override
+                    void take(TypedRecord<Boolean, JsonValue> record, ReplicaRecord stored) {
+                        search.add(valueOf(record));
+                    }
+
+                    @Override
+                    @Nullable
+                    Miss judge(TopicRecords records) {
+                        List<JsonValue> missing = search.missing();
+                        JsonMiss miss = new JsonMiss(name(), matching, missing);
+                        return missing.isEmpty()
+                                ? null
+                                : miss.of(records, () -> replay(records, reading, miss::compare));
+                    }
+                });
     }
 
     /**
@@ -92,14 +104,54 @@ public final class JsonValuesAssert {
     public JsonValuesAssert containsExactlyInAnyOrder(@Nullable String @Nullable ... json) {
         List<JsonValue> expected = parsed(json);
         JsonIndex index = new JsonIndex(expected, matching);
-        return verify("exactly " + Difference.shown(expected), true, records -> {
-            Pairing<JsonValue, TypedRecord<byte[], JsonValue>> rest =
-                    index.pairedWith(records, JsonValuesAssert::valueOf);
-            return missOf(
-                    records, rest.missing(), rest.unexpected(), () -> (explained(rest.missing(), rest.unexpected())
-                                    + listed(rest.unexpected()))
-                            .strip());
-        });
+        return verify("exactly " + Difference.shown(expected), true, reading -> new Exactly(reading, index));
+    }
+
+    private record Place(int partition, long offset) {
+        static Place of(TypedRecord<?, ?> record) {
+            return new Place(record.partition(), record.offset());
+        }
+    }
+
+    /** Keeps only the places of the records that may become the partner of an expected value. */
+    private final class Exactly extends TypedTally<Boolean, JsonValue> {
+        private final RecordReading<Boolean, JsonValue> reading;
+        private final JsonIndex.Candidates<Place> candidates;
+        private final HeapBudget budget = new HeapBudget(
+                "The matches between the expected JSON and the records of " + name(),
+                "Give each expected value a field that identifies it");
+
+        Exactly(RecordReading<Boolean, JsonValue> reading, JsonIndex index) {
+            super(name(), reading);
+            this.reading = reading;
+            this.candidates = index.candidates();
+        }
+
+        @Override
+        void take(TypedRecord<Boolean, JsonValue> record, ReplicaRecord stored) {
+            int matchCount = candidates.offer(Place.of(record), valueOf(record));
+            budget.add(matchCount == 0 ? 0 : FIELD_BYTES + (long) MATCH_BYTES * matchCount);
+        }
+
+        @Override
+        @Nullable
+        Miss judge(TopicRecords records) {
+            Pairing<JsonValue, Place> rest = candidates.pairing();
+            Set<Place> kept = candidates.kept();
+            if (rest.missing().isEmpty() && rest.unexpected().isEmpty() && kept.size() == records.count()) {
+                return null;
+            }
+            Set<Place> unpaired = new HashSet<>(rest.unexpected());
+            JsonMiss miss = new JsonMiss(name(), matching, rest.missing());
+            return miss.of(
+                    records,
+                    () -> replay(records, reading, record -> {
+                        if (!kept.contains(Place.of(record)) || unpaired.contains(Place.of(record))) {
+                            miss.compare(record);
+                            miss.addUnexpected(record);
+                        }
+                    }));
+        }
     }
 
     /**
@@ -110,99 +162,57 @@ public final class JsonValuesAssert {
     public JsonValuesAssert doesNotContain(@Nullable String @Nullable ... json) {
         List<JsonValue> unwanted = atLeastOne(json);
         JsonIndex index = new JsonIndex(unwanted, matching);
-        return verify("without any of " + Difference.shown(unwanted), true, records -> {
-            List<TypedRecord<byte[], JsonValue>> found = records.stream()
-                    .filter(record -> index.hasMatchFor(valueOf(record)))
-                    .toList();
-            return missOf(records, List.of(), found, () -> listed(found).strip());
-        });
+        return verify(
+                "without any of " + Difference.shown(unwanted), true, reading -> new TypedTally<>(name(), reading) {
+                    private final JsonMiss found = new JsonMiss(name(), matching, List.of());
+
+                    @Override
+                    void take(TypedRecord<Boolean, JsonValue> record, ReplicaRecord stored) {
+                        if (index.hasMatchFor(valueOf(record))) {
+                            found.addUnexpected(record);
+                        }
+                    }
+
+                    @Override
+                    @Nullable
+                    Miss judge(TopicRecords records) {
+                        return found.hasUnexpected() ? found.of(records, () -> {}) : null;
+                    }
+                });
     }
 
     private JsonValuesAssert verify(
-            String expected, boolean isAboutAll, Function<List<TypedRecord<byte[], JsonValue>>, Optional<Miss>> check) {
+            String expected, boolean isAboutAll, Function<RecordReading<Boolean, JsonValue>, Tally> tallies) {
         RecordCheck.verify(
                 topic,
-                () -> new RecordReading<>(
-                        new Part("as bytes", (name, record, bytes) -> bytes),
-                        new Part(
-                                "as JSON",
-                                (name, record, bytes) ->
-                                        RecordReading.jsonOf(topic.handle().cluster(), name, record))),
+                () -> RecordReading.ofJson(topic.handle().cluster()),
                 new Claim<>(
                         "JSON values",
                         expected
                                 + (matching.ignoresExtraFields() ? ", ignoring extra fields" : "")
                                 + (matching.ignoresArrayOrder() ? ", ignoring the order in arrays" : ""),
-                        "%s, with the differences below",
                         isAboutAll,
-                        check));
+                        reading -> logs -> logs.check(() -> tallies.apply(reading))));
         return this;
     }
 
-    private static JsonValue valueOf(TypedRecord<byte[], JsonValue> record) {
+    private String name() {
+        return topic.handle().name();
+    }
+
+    static JsonValue valueOf(TypedRecord<?, JsonValue> record) {
         return Objects.requireNonNullElse(record.value(), TOMBSTONE);
     }
 
-    private Optional<Miss> missOf(
-            List<?> records,
-            List<JsonValue> missing,
-            List<TypedRecord<byte[], JsonValue>> unexpected,
-            Supplier<String> details) {
-        Supplier<Mismatch> mismatch = () -> new Mismatch.Values(
-                topic.handle().name(),
-                records.size(),
-                missing.stream().map(JsonValue::toString).toList(),
-                unexpected.stream().map(record -> valueOf(record).toString()).toList());
-        return missing.isEmpty() && unexpected.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Miss(details, null, mismatch));
-    }
-
-    private String explained(List<JsonValue> missing, List<TypedRecord<byte[], JsonValue>> candidates) {
-        return missing.stream()
-                        .limit(MAX_EXPLAINED)
-                        .map(value -> "Missing: " + Difference.shortened(value) + nearest(value, candidates))
-                        .collect(Collectors.joining("\n"))
-                + (missing.size() > MAX_EXPLAINED
-                        ? "\nAlso missing: " + (missing.size() - MAX_EXPLAINED) + " more"
-                        : "");
-    }
-
-    private String nearest(JsonValue expected, List<TypedRecord<byte[], JsonValue>> candidates) {
-        return candidates.stream()
-                .map(record -> Map.entry(
-                        record,
-                        JsonDifferences.between(
-                                expected,
-                                valueOf(record),
-                                matching,
-                                (path, value) -> SecretRule.hidesUnder(path) ? SecretRule.HIDDEN : value)))
-                .min(Comparator.comparing(Map.Entry::getValue, JsonDifferences.NEAREST_FIRST))
-                .map(near ->
-                        "\n  The nearest record is at offset " + near.getKey().offset() + " of "
-                                + topic.handle() + "-" + near.getKey().partition() + ", and differs here:\n    "
-                                + shown(near.getValue().lines()))
-                .orElse("");
-    }
-
-    /** The lines are not shortened, because each ends with the actual value. */
-    private static String shown(List<String> differences) {
-        return differences.stream().limit(MAX_DIFFERENCES).collect(Collectors.joining("\n    "))
-                + (differences.size() > MAX_DIFFERENCES
-                        ? "\n    and " + (differences.size() - MAX_DIFFERENCES) + " more"
-                        : "");
-    }
-
-    private String listed(List<TypedRecord<byte[], JsonValue>> unexpected) {
-        return unexpected.isEmpty()
-                ? ""
-                : "\nNot expected:\n  "
-                        + Difference.joined(
-                                unexpected.stream()
-                                        .map(record -> "offset " + record.offset() + " of " + topic.handle() + "-"
-                                                + record.partition() + ": " + valueOf(record))
-                                        .toList(),
-                                "\n  ");
+    private static void replay(
+            TopicRecords records, RecordReading<Boolean, JsonValue> reading, Consumer<TypedRecord<?, JsonValue>> take) {
+        records.replay((partition, record) -> {
+            try {
+                take.accept(reading.read(records.name(), partition, record));
+            } catch (Unreadable e) {
+                throw new IllegalStateException(e.getMessage(), e);
+            }
+        });
     }
 
     private List<JsonValue> atLeastOne(@Nullable String @Nullable ... json) {
@@ -216,7 +226,14 @@ public final class JsonValuesAssert {
             return List.of(GIVEN_NULL);
         }
         List<JsonValue> values = new ArrayList<>();
+        HeapBudget budget =
+                new HeapBudget("The " + json.length + " expected JSON values", "Compare them as text with hasValues");
         for (String text : json) {
+            if (text != null) {
+                budget.add(text.length()
+                        + FIELD_BYTES
+                                * (1 + text.chars().filter(sign -> sign == ',').count()));
+            }
             try {
                 values.add(text == null ? GIVEN_NULL : JsonReader.read(text));
             } catch (ParseException e) {

@@ -2,13 +2,10 @@ package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.assertions.RecordReading.Unreadable;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.MetSoFar;
 import io.tidemark.assertions.Verdict.Never;
-import io.tidemark.assertions.Verdict.NotYet;
-import io.tidemark.internal.nodes.account.Mismatch;
-import io.tidemark.state.PartitionState;
+import io.tidemark.internal.explain.causes.RecordStories;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,15 +24,15 @@ import org.slf4j.LoggerFactory;
  * If they never finish, it has to hold when the time is up. That is no failure, because a correct application may write
  * without end or never commit.
  */
-final class RecordCheck<K, V> {
+final class RecordCheck {
     private static final Logger LOG = LoggerFactory.getLogger(RecordCheck.class);
 
     /** Longer than usual, because each check runs the user's assertions or asks for the state of all groups. */
     private static final Duration INTERVAL = Duration.ofMillis(10);
 
     private final TopicAssert topic;
-    private final RecordReading<K, V> reading;
-    private final Claim<K, V> claim;
+    private final Function<TopicLogs, Checked> look;
+    private final Claim<?, ?> claim;
     private final boolean mustSettle;
 
     /** Why the last check has failed; null if it has not. */
@@ -47,40 +44,18 @@ final class RecordCheck<K, V> {
 
     /**
      * @param what names what is checked, for the message
-     * @param actual describes the records after a miss, with {@code %s} for their count
      * @param isAboutAll true if another record can make the claim false
-     * @param check returns nothing if the claim holds
+     * @param looks returns what judges the logs at each look of one run
      */
     record Claim<K, V>(
             String what,
             String expected,
-            String actual,
             boolean isAboutAll,
-            Function<List<TypedRecord<K, V>>, Optional<Miss>> check) {}
+            Function<RecordReading<K, V>, Function<TopicLogs, Checked>> looks) {}
 
-    /**
-     * @param details explains the miss; only called for the last check
-     * @param cause what the user's code has thrown
-     * @param mismatch the same for the diagnosis
-     */
-    record Miss(Supplier<String> details, @Nullable Throwable cause, Supplier<Mismatch> mismatch) {}
-
-    /** The records as the message of a failure shows them. */
-    private record Seen(TopicRecords records) implements TopicAssert.OfTopic {
-        @Override
-        public List<PartitionState> partitions() {
-            return records.partitions();
-        }
-
-        @Override
-        public String toString() {
-            return records.text(true);
-        }
-    }
-
-    private RecordCheck(TopicAssert topic, RecordReading<K, V> reading, Claim<K, V> claim) {
+    private RecordCheck(TopicAssert topic, Function<TopicLogs, Checked> look, Claim<?, ?> claim) {
         this.topic = topic;
-        this.reading = reading;
+        this.look = look;
         this.claim = claim;
         this.mustSettle = claim.isAboutAll() && topic.patience() instanceof Eventually && !topic.awaitsProof();
     }
@@ -89,11 +64,17 @@ final class RecordCheck<K, V> {
     static <K, V> void verify(TopicAssert topic, Supplier<RecordReading<K, V>> readings, Claim<K, V> claim) {
         Consumer<TopicAssert> check = chain -> {
             try (RecordReading<K, V> reading = readings.get()) {
-                new RecordCheck<>(chain, reading, claim).verify();
+                new RecordCheck(chain, claim.looks().apply(reading), claim).verify();
             }
         };
         if (claim.isAboutAll()) {
-            topic.checkAll(() -> claim.check().apply(List.of()).isEmpty(), check);
+            topic.checkAll(
+                    logs -> {
+                        try (RecordReading<K, V> reading = readings.get()) {
+                            return claim.looks().apply(reading).apply(logs);
+                        }
+                    },
+                    check);
         } else {
             topic.checkSome(check);
         }
@@ -108,9 +89,9 @@ final class RecordCheck<K, V> {
                             topic.qualified(claim.what()),
                             claim.expected(),
                             this::judge,
-                            seen -> advice((Seen) seen),
-                            seen -> miss == null ? null : miss.mismatch().get()),
-                    patience == null ? null : patience.every(INTERVAL));
+                            seen -> advice(),
+                            Checked::mismatch),
+                    patience == null ? null : patience.every(INTERVAL).resting());
         } catch (AssertionError failure) {
             Throwable cause = miss == null ? null : miss.cause();
             if (cause instanceof AssertionError) {
@@ -134,31 +115,12 @@ final class RecordCheck<K, V> {
         return work != null && work.isEmpty();
     }
 
-    private Optional<Seen> look() {
+    private Optional<Checked> look() {
         work = null;
         if (mustSettle && heldCount >= 0 && miss == null) {
             work = workOf(topic.handle().cluster());
         }
-        return topic.look(Integer.MAX_VALUE).map(records -> new Seen(worstOutcome(records)));
-    }
-
-    /** Returns an outcome of the open transactions in which the claim does not hold, if there is one. */
-    private TopicRecords worstOutcome(TopicRecords records) {
-        if (records.open().isEmpty()) {
-            return records;
-        }
-        return (claim.isAboutAll() ? records.allOutcomes() : records.extremeOutcomes())
-                .filter(outcome -> !holdsFor(outcome))
-                .findFirst()
-                .orElse(records);
-    }
-
-    private boolean holdsFor(TopicRecords records) {
-        try {
-            return claim.check().apply(reading.read(records)).isEmpty();
-        } catch (Unreadable e) {
-            return false;
-        }
+        return topic.logs().map(look).map(Checked::showingHeaders);
     }
 
     private static List<String> workOf(Cluster cluster) {
@@ -173,31 +135,21 @@ final class RecordCheck<K, V> {
         }
     }
 
-    private Verdict judge(Seen seen) {
-        String count = TopicRecords.counted(seen.records().count());
-        try {
-            miss = claim.check().apply(reading.read(seen.records())).orElse(null);
-        } catch (Unreadable e) {
-            heldCount = -1;
-            miss = new Miss(
-                    () -> String.valueOf(e.getMessage()),
-                    e.getCause(),
-                    () -> new Mismatch.State(topic.handle().name()));
-            return new Never(count, "a record cannot be deserialized");
-        }
+    private Verdict judge(Checked seen) {
+        miss = seen.miss();
         if (miss != null) {
-            return new NotYet(
-                    seen.records().count() == 0 ? count : claim.actual().formatted(count));
+            heldCount = miss.verdict() instanceof Never ? -1 : heldCount;
+            return miss.verdict();
         }
         heldCount = seen.records().count();
         return !mustSettle || isSettled() ? new Met() : new MetSoFar();
     }
 
-    private String advice(Seen seen) {
+    private String advice() {
         if (miss == null) {
             return "";
         }
-        String lost = claim.isAboutAll() ? "" : topic.lostWrites(seen.records());
+        String lost = claim.isAboutAll() ? "" : topic.told(RecordStories::ofLostWrites);
         return (miss.details().get() + "\n" + lost).strip()
                 + (heldCount < 0
                         ? ""

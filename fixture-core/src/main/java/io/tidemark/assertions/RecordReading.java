@@ -7,8 +7,8 @@ import io.tidemark.broker.text.JsonValue;
 import io.tidemark.clients.KafkaReaders;
 import io.tidemark.internal.clients.PartReader;
 import io.tidemark.internal.content.logged.RootCause;
-import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.modules.RegistryAccess;
+import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.json.JsonForms;
 import io.tidemark.internal.support.json.ObjectReading;
@@ -20,16 +20,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.text.ParseException;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Deserializes the records of a topic for one assertion. Each record is deserialized once, however long the wait is. */
+/** Deserializes the records of a topic for one assertion. */
 final class RecordReading<K, V> implements AutoCloseable {
     private static final Set<Class<?>> OF_KAFKA =
             Set.of(Short.class, Integer.class, Long.class, Float.class, Double.class, UUID.class, Void.class);
@@ -44,10 +41,23 @@ final class RecordReading<K, V> implements AutoCloseable {
 
     private final Part keys;
     private final Part values;
-    private final Map<Integer, Map<ReplicaRecord, TypedRecord<K, V>>> known = new HashMap<>();
 
-    /** @param target completes "cannot be read", for example {@code as Bill} */
-    record Part(String target, PartReader reader) {}
+    /** The last record and its result, because each outcome of the open transactions asks for it. */
+    private @Nullable ReplicaRecord last;
+
+    private @Nullable TypedRecord<K, V> lastTyped;
+
+    /**
+     * @param target completes "cannot be read", for example {@code as Bill}
+     * @param sizeFactor estimates the memory that a result takes for each byte of the data
+     */
+    record Part(String target, PartReader reader, int sizeFactor) {
+        static final int OBJECT_FACTOR = 4;
+
+        long sizeOf(byte @Nullable [] data) {
+            return data == null ? 0 : (long) sizeFactor * data.length;
+        }
+    }
 
     /** A record that cannot be deserialized. The message says which one, and why. */
     static final class Unreadable extends Exception {
@@ -55,6 +65,14 @@ final class RecordReading<K, V> implements AutoCloseable {
 
         private Unreadable(String message, @Nullable Throwable cause) {
             super(message, cause);
+        }
+
+        Miss missOf(TopicRecords records) {
+            return new Miss(
+                    new Verdict.Never(TopicRecords.counted(records.count()), "a record cannot be deserialized"),
+                    () -> String.valueOf(getMessage()),
+                    () -> new Mismatch.State(records.name()),
+                    getCause());
         }
     }
 
@@ -66,17 +84,20 @@ final class RecordReading<K, V> implements AutoCloseable {
     /** Chooses how to read a class, as {@link TopicAssert#records(Class, Class)} describes it. */
     static Part partOf(Cluster cluster, Class<?> type, boolean isKey) {
         PartReader reader = readerOf(cluster, type, isKey);
-        return new Part("as " + type.getSimpleName(), new PartReader() {
-            @Override
-            public @Nullable Object read(String topic, ReplicaRecord record, byte[] bytes) throws Exception {
-                return type.cast(reader.read(topic, record, bytes));
-            }
+        return new Part(
+                "as " + type.getSimpleName(),
+                new PartReader() {
+                    @Override
+                    public @Nullable Object read(String topic, ReplicaRecord record, byte[] bytes) throws Exception {
+                        return type.cast(reader.read(topic, record, bytes));
+                    }
 
-            @Override
-            public void close() {
-                reader.close();
-            }
-        });
+                    @Override
+                    public void close() {
+                        reader.close();
+                    }
+                },
+                type == String.class || type == byte[].class || type == ByteBuffer.class ? 1 : Part.OBJECT_FACTOR);
     }
 
     private static PartReader readerOf(Cluster cluster, Class<?> type, boolean isKey) {
@@ -108,11 +129,12 @@ final class RecordReading<K, V> implements AutoCloseable {
         ApplicationMappers mappers =
                 ApplicationMappers.of(ClusterWork.localClients(cluster).applications(), type, isKey);
         ObjectReading objects = new ObjectReading(type, mappers.candidates());
+        RegistryAccess access = RegistryAccess.of(cluster);
         return (topic, record, bytes) -> {
-            JsonValue forms = formsOf(cluster, topic, record, isKey);
-            ObjectReading.Result result = forms == null
-                    ? objects.read(textOf(record, isKey), mappers.writersOf(topic, record))
-                    : objects.read(forms);
+            String text = textOf(record, isKey);
+            JsonValue forms = formsOf(access, topic, record, isKey, text);
+            ObjectReading.Result result =
+                    forms == null ? objects.read(text, mappers.writersOf(topic, record)) : objects.read(forms);
             Set<String> empty = objects.emptyFields(result);
             if (!empty.isEmpty()) {
                 throw new IOException(loss(empty));
@@ -121,17 +143,22 @@ final class RecordReading<K, V> implements AutoCloseable {
         };
     }
 
-    static JsonValue jsonOf(Cluster cluster, String topic, ReplicaRecord record) throws IOException, ParseException {
-        JsonValue forms = formsOf(cluster, topic, record, false);
-        return forms == null ? JsonReader.read(textOf(record, false)) : forms;
+    /** Reads the values as JSON, and no key. */
+    static RecordReading<Boolean, JsonValue> ofJson(Cluster cluster) {
+        RegistryAccess access = RegistryAccess.of(cluster);
+        PartReader values = (topic, record, bytes) -> {
+            String text = textOf(record, false);
+            JsonValue forms = formsOf(access, topic, record, false, text);
+            return forms == null ? JsonReader.read(text) : forms;
+        };
+        return new RecordReading<>(
+                new Part("at all", (topic, record, bytes) -> true, 0), new Part("as JSON", values, Part.OBJECT_FACTOR));
     }
 
-    /** Returns null unless the data has a schema by which it means something else than its text. */
-    private static @Nullable JsonValue formsOf(Cluster cluster, String topic, ReplicaRecord record, boolean isKey)
-            throws IOException {
-        String stored = textOf(record, isKey);
-        String meant = RegistryAccess.of(cluster)
-                .registry()
+    /** Returns null unless the data has a schema by which it means something else than its stored text. */
+    private static @Nullable JsonValue formsOf(
+            RegistryAccess access, String topic, ReplicaRecord record, boolean isKey, String stored) {
+        String meant = access.registry()
                 .flatMap(registry -> registry.interpret(topic, record, isKey))
                 .orElse(stored);
         try {
@@ -149,40 +176,30 @@ final class RecordReading<K, V> implements AutoCloseable {
     /** Returns UTF-8 as text, and data with a schema as JSON. */
     static String textOf(ReplicaRecord record, boolean isKey) throws CharConversionException {
         String text = Objects.requireNonNull(isKey ? record.keyText() : record.valueText());
-        if (!text.equals(isKey ? ReplicaRecords.exactKey(record) : ReplicaRecords.exactValue(record))) {
+        if (!text.equals(RecordText.exact(isKey ? record.key() : record.value(), text))) {
             throw new CharConversionException("it is not UTF-8 text; byte[].class reads any bytes");
         }
         return text;
     }
 
-    /** Returns the records partition by partition. */
-    List<TypedRecord<K, V>> read(TopicRecords records) throws Unreadable {
-        List<TypedRecord<K, V>> all = new ArrayList<>();
-        for (Map.Entry<Integer, List<ReplicaRecord>> partition :
-                records.byPartition().entrySet()) {
-            Map<ReplicaRecord, TypedRecord<K, V>> read =
-                    known.computeIfAbsent(partition.getKey(), first -> new HashMap<>());
-            for (ReplicaRecord record : partition.getValue()) {
-                TypedRecord<K, V> typed = read.get(record);
-                if (typed == null) {
-                    typed = read(records.name(), partition.getKey(), record);
-                    read.put(record, typed);
-                }
-                all.add(typed);
-            }
-        }
-        return List.copyOf(all);
+    /** Estimates the memory that the key and the value of a record take as objects. */
+    long sizeOf(ReplicaRecord record) {
+        return keys.sizeOf(record.key()) + values.sizeOf(record.value());
     }
 
-    @SuppressWarnings("unchecked") // The parts were made for these types.
-    private TypedRecord<K, V> read(String topic, int partition, ReplicaRecord record) throws Unreadable {
-        return new TypedRecord<>(
-                partition,
-                record.offset(),
-                Instant.ofEpochMilli(record.timestampMs()),
-                (K) read(topic, partition, record, true),
-                (V) read(topic, partition, record, false),
-                record.headers());
+    @SuppressWarnings({"unchecked", "ReferenceEquality"}) // The parts were made for these types.
+    TypedRecord<K, V> read(String topic, int partition, ReplicaRecord record) throws Unreadable {
+        if (lastTyped == null || record != last) {
+            lastTyped = new TypedRecord<>(
+                    partition,
+                    record.offset(),
+                    Instant.ofEpochMilli(record.timestampMs()),
+                    (K) read(topic, partition, record, true),
+                    (V) read(topic, partition, record, false),
+                    record.headers());
+            last = record;
+        }
+        return lastTyped;
     }
 
     private @Nullable Object read(String topic, int partition, ReplicaRecord record, boolean isKey) throws Unreadable {

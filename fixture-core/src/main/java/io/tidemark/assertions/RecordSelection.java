@@ -1,16 +1,15 @@
 package io.tidemark.assertions;
 
 import io.tidemark.RunningTests;
-import io.tidemark.TopicHandle;
+import io.tidemark.internal.content.files.RecordScan;
+import io.tidemark.internal.observe.inspection.ReadableLog;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.ReplicaRecord.Header;
 import io.tidemark.state.TransactionOutcome;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, List<Header> headers) {
     static final RecordSelection DEFAULT = new RecordSelection(Isolation.ANY_OUTCOME, null, List.of());
+
+    /** What to do about a topic with too many records. */
+    static final String REMEDY = "Select fewer with sinceTestBegan() or withHeader(name, value)";
 
     private static final int MAX_OTHER_HEADERS = 5;
 
@@ -65,61 +67,82 @@ record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, Li
                 + (test == null ? "" : " since the test began");
     }
 
-    /** Returns the filter for one reading of a topic. */
-    Filter filterOf(TopicHandle topic) {
-        Filter filter = new Filter();
-        if (test != null) {
-            RunningTests.Test begun = test;
-            topic.snapshot()
-                    .forEach(state ->
-                            filter.isLater.put(state.partition(), begun.start().isLaterIn(state)));
-        }
-        return filter;
+    /** Selects the records of one log. */
+    RecordScan in(ReadableLog log) {
+        RecordScan records = withHeaders(later(log));
+        return isolation == Isolation.ANY_OUTCOME ? records.without(TransactionOutcome.ABORTED) : records;
     }
 
-    /** Selects records, and remembers what it has left out. */
-    final class Filter {
-        private final Map<Integer, Predicate<ReplicaRecord>> isLater = new HashMap<>();
-        private final Set<List<Header>> otherHeaders = new LinkedHashSet<>();
-        private long earlierCount;
-        private long otherCount;
-        private long abortedCount;
+    private RecordScan later(ReadableLog log) {
+        return test == null ? log.records() : test.start().laterIn(log.state(), log.records());
+    }
 
-        boolean accepts(ReplicaRecord record, int partition) {
-            if (!isLater.getOrDefault(partition, any -> true).test(record)) {
-                earlierCount++;
-                return false;
-            }
-            if (!record.headers().containsAll(headers)) {
-                otherCount++;
-                if (otherHeaders.size() < MAX_OTHER_HEADERS) {
-                    otherHeaders.add(record.headers());
-                }
-                return false;
-            }
-            if (isolation == Isolation.ANY_OUTCOME && record.transactionOutcome() == TransactionOutcome.ABORTED) {
-                abortedCount++;
-                return false;
-            }
-            return true;
-        }
+    private RecordScan withHeaders(RecordScan records) {
+        return headers.isEmpty() ? records : records.where(this::hasHeaders);
+    }
 
-        /** Returns a sentence for each reason why a record may be missing or surplus, each after a line break. */
-        String remarks() {
-            return (earlierCount == 0
-                            ? ""
-                            : "\nLeft out: " + TopicRecords.counted(earlierCount) + " from before the test.")
-                    + (otherCount == 0
-                            ? ""
-                            : "\nLeft out: " + TopicRecords.counted(otherCount) + " with other headers, such as "
-                                    + Difference.joined(otherHeaders, " and ") + ".")
-                    + (abortedCount == 0
-                            ? ""
-                            : "\nLeft out: " + TopicRecords.counted(abortedCount)
-                                    + " of aborted transactions. To count them, use readUncommitted().")
-                    + (test != null && test.hasCompany()
-                            ? "\nOther tests have used this cluster in parallel, and their records count too."
-                            : "");
+    private boolean hasHeaders(ReplicaRecord record) {
+        return record.headers().containsAll(headers);
+    }
+
+    /**
+     * Returns a sentence for each reason why a record may be missing or surplus, each after a line break. It reads the logs again, so
+     * that only a failure pays for the records that are left out.
+     */
+    String remarksOn(List<ReadableLog> logs) {
+        String leftOut;
+        try {
+            leftOut = earlierIn(logs) + othersIn(logs) + abortedIn(logs);
+        } catch (RuntimeException e) {
+            leftOut = "\nThe records that were left out cannot be counted: " + e;
         }
+        return leftOut
+                + (test != null && test.hasCompany()
+                        ? "\nOther tests have used this cluster in parallel, and their records count too."
+                        : "");
+    }
+
+    private String earlierIn(List<ReadableLog> logs) {
+        long count = test == null
+                ? 0
+                : logs.stream()
+                        .mapToLong(log -> log.records().count() - later(log).count())
+                        .sum();
+        return leftOut(count, "from before the test.");
+    }
+
+    private String othersIn(List<ReadableLog> logs) {
+        if (headers.isEmpty()) {
+            return "";
+        }
+        Set<List<Header>> examples = new LinkedHashSet<>();
+        Predicate<ReplicaRecord> isOther = record -> {
+            boolean lacksOne = !hasHeaders(record);
+            if (lacksOne && examples.size() < MAX_OTHER_HEADERS) {
+                examples.add(record.headers());
+            }
+            return lacksOne;
+        };
+        long count = logs.stream()
+                .mapToLong(log -> later(log).where(isOther).count())
+                .sum();
+        return leftOut(count, "with other headers, such as " + Difference.joined(examples, " and ") + ".");
+    }
+
+    private String abortedIn(List<ReadableLog> logs) {
+        long count = isolation != Isolation.ANY_OUTCOME
+                ? 0
+                : logs.stream()
+                        .mapToLong(log -> withHeaders(later(log))
+                                .without(TransactionOutcome.PLAIN)
+                                .without(TransactionOutcome.COMMITTED)
+                                .without(TransactionOutcome.OPEN)
+                                .count())
+                        .sum();
+        return leftOut(count, "of aborted transactions. To count them, use readUncommitted().");
+    }
+
+    private static String leftOut(long count, String which) {
+        return count <= 0 ? "" : "\nLeft out: " + TopicRecords.counted(count) + " " + which;
     }
 }

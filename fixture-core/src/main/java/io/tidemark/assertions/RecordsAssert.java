@@ -1,16 +1,11 @@
 package io.tidemark.assertions;
 
 import io.tidemark.assertions.RecordCheck.Claim;
-import io.tidemark.assertions.RecordCheck.Miss;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.internal.nodes.account.Mismatch;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.assertj.core.api.ListAssert;
 
 /**
@@ -37,7 +32,6 @@ import org.assertj.core.api.ListAssert;
  */
 @ApiStatus.Experimental
 public final class RecordsAssert<K, V> {
-    private static final int MAX_SHOWN = 5;
     private static final int MAX_MESSAGE_CHARS = 4_000;
 
     private final TopicAssert topic;
@@ -57,9 +51,8 @@ public final class RecordsAssert<K, V> {
         return verify(new Claim<>(
                 "records",
                 "at least one that passes the given assertions",
-                "%s, and none passes them",
                 false,
-                records -> any(records, assertions)));
+                opened -> new AnyRecord<>(opened, assertions)));
     }
 
     /**
@@ -72,51 +65,22 @@ public final class RecordsAssert<K, V> {
      * tell, the method waits for the whole timeout, and passes if the assertions hold then. Assertions that an empty list passes fail
      * instead, if a consumer has fetched this test's input and does not poll again. They still pass if the
      * application has closed its consumer or has not started. {@link TopicAssert#whenProcessed} rules that out.
+     *
+     * @throws io.tidemark.errors.ClusterException if the records would take more than half of the heap
      */
     public RecordsAssert<K, V> satisfy(Consumer<ListAssert<TypedRecord<K, V>>> assertions) {
         Objects.requireNonNull(assertions, "assertions");
         return verify(new Claim<>(
                 "records",
                 "a list that passes the given assertions",
-                "a list of %s that does not pass them",
                 true,
-                records -> failureOf(() -> assertions.accept(new ListAssert<>(records)))
-                        .map(failure -> new Miss(
-                                () -> textOf(failure),
-                                failure,
-                                () -> new Mismatch.Rejected(topic.handle().name(), records.size(), failure)))));
+                opened -> new AllRecords<>(opened, assertions)));
     }
 
     private RecordsAssert<K, V> verify(Claim<K, V> claim) {
         topic.onUse.run();
         RecordCheck.verify(topic, reading, claim);
         return this;
-    }
-
-    private Optional<Miss> any(List<TypedRecord<K, V>> records, Consumer<? super TypedRecord<K, V>> assertions) {
-        List<Supplier<String>> reasons = new ArrayList<>();
-        Throwable last = null;
-        // The expected record is most likely a new one.
-        for (int index = records.size() - 1; index >= 0; index--) {
-            TypedRecord<K, V> record = records.get(index);
-            Throwable failure = failureOf(() -> assertions.accept(record)).orElse(null);
-            if (failure == null) {
-                return Optional.empty();
-            }
-            last = last == null ? failure : last;
-            if (reasons.size() < MAX_SHOWN) {
-                reasons.add(
-                        0,
-                        () -> "The record at offset " + record.offset() + " of " + topic.handle() + "-"
-                                + record.partition() + " does not pass:\n"
-                                + textOf(failure).indent(2) + "  The record is " + Difference.shortened(record));
-            }
-        }
-        String heading = records.size() > MAX_SHOWN ? "These are the last " + MAX_SHOWN + " records.\n" : "";
-        return Optional.of(new Miss(
-                () -> heading + reasons.stream().map(Supplier::get).collect(Collectors.joining("\n")),
-                last,
-                () -> new Mismatch.Absent(topic.handle().name())));
     }
 
     /** Other exceptions count as a miss too: {@code list.get(0)} throws one until the first record has come. */

@@ -12,27 +12,19 @@ import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.KafkaReaders;
 import io.tidemark.clients.RecordDeserializer;
-import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.explain.causes.RecordStories;
 import io.tidemark.internal.modules.ExactClaims;
-import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.internal.observe.quiet.Obstacle.Weight;
 import io.tidemark.internal.support.json.JsonMatching;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -341,8 +333,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
     /** Returns assertions on the records, with their keys and values as the given deserializers read them. */
     public <K, V> RecordsAssert<K, V> records(RecordDeserializer<K, V> deserializer) {
         isNotNull();
-        Part keys = new Part("by the given deserializer", KafkaReaders.of(deserializer, true));
-        Part values = new Part("by the given deserializer", KafkaReaders.of(deserializer, false));
+        Part keys = new Part("by the given deserializer", KafkaReaders.of(deserializer, true), Part.OBJECT_FACTOR);
+        Part values = new Part("by the given deserializer", KafkaReaders.of(deserializer, false), Part.OBJECT_FACTOR);
         return new RecordsAssert<>(this, () -> new RecordReading<>(keys, values));
     }
 
@@ -370,16 +362,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
 
     /** Verifies the number of records. */
     public TopicAssert hasRecords(int count) {
-        return checkTopic(
-                "count of records",
-                Integer.toString(count),
-                true,
-                TopicRecords.MOST_SHOWN,
-                records -> records.count() == count ? null : Long.toString(records.count()),
-                records -> records.count() < count
-                        ? new RecordStories(actual).ofLostWrites()
-                        : new RecordStories(actual).ofRepeated(records.byPartition(), valuesOf(records.inOrder())),
-                records -> new Mismatch.Count(actual.name(), count, records.count()));
+        return new TextClaims(this).count(count);
     }
 
     /**
@@ -498,14 +481,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * {@code hasValues("a")} fails.
      */
     public TopicAssert hasValues(@Nullable String @Nullable ... values) {
-        GivenValues given = GivenValues.of(values);
-        List<String> expected = given.texts().stream().sorted().toList();
-        return checkRecords(
-                "values",
-                Difference.shown(expected),
-                records -> Difference.inAnyOrder(expected, given.textsOf(records.inOrder())),
-                records -> storiesOf(records, given.plain(expected), true),
-                given::mismatchOf);
+        return new TextClaims(this).values(GivenValues.of(values));
     }
 
     /**
@@ -514,14 +490,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * {@code hasValuesOfKey("order-3", "paid", "placed")} fails.
      */
     public TopicAssert hasValuesOfKey(String key, @Nullable String @Nullable ... values) {
-        GivenValues given = GivenValues.of(values);
-        return checkRecords(
-                "values of key " + key,
-                Difference.shown(given.texts()),
-                records -> Difference.inOrder(
-                        given.texts(), given.textsOf(records.withKey(key).inOrder())),
-                records -> storiesOf(records.withKey(key), given.plain(given.texts()), true),
-                records -> given.mismatchOf(records.withKey(key)));
+        return new TextClaims(this).valuesOfKey(key, GivenValues.of(values));
     }
 
     /**
@@ -529,16 +498,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * be no other keys.
      */
     public TopicAssert hasValuesByKey(Map<String, List<String>> values) {
-        SortedMap<String, List<String>> expected = new TreeMap<>(values);
-        GivenValues given =
-                GivenValues.of(expected.values().stream().flatMap(List::stream).toArray(String[]::new));
-        expected.replaceAll((key, ofKey) -> ofKey.stream().map(given::textOf).toList());
-        return checkRecords(
-                "values by key",
-                "{" + Difference.joined(expected.entrySet(), ", ") + "}",
-                records -> Difference.byKey(expected, byKey(records.inOrder(), given)),
-                records -> storiesOf(records, given.plain(given.texts()), true),
-                given::mismatchOf);
+        return new TextClaims(this).valuesByKey(values);
     }
 
     /**
@@ -547,15 +507,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      */
     public TopicAssert containsValues(@Nullable String @Nullable ... values) {
         requireAny(values, "value");
-        GivenValues given = GivenValues.of(values);
-        return checkTopic(
-                "values",
-                "with each of " + Difference.shown(given.texts()),
-                false,
-                Integer.MAX_VALUE,
-                records -> listed("without ", given.filter(records, false)),
-                records -> storiesOf(records, given.plain(given.texts()), false),
-                records -> given.mismatchOf(records, given.filter(records, false), List.of()));
+        return new TextClaims(this).containing(GivenValues.of(values));
     }
 
     /**
@@ -564,36 +516,12 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      */
     public TopicAssert doesNotContainValues(@Nullable String @Nullable ... values) {
         requireAny(values, "value");
-        GivenValues given = GivenValues.of(values);
-        return checkRecords(
-                "values",
-                "without any of " + Difference.shown(given.texts()),
-                records -> listed("with ", given.filter(records, true)),
-                records -> storiesOf(records, List.of(), false),
-                records -> given.mismatchOf(records, List.of(), given.filter(records, true)));
+        return new TextClaims(this).lacking(GivenValues.of(values));
     }
 
     /** Verifies that no value occurs more than once. Values are compared by their bytes. */
     public TopicAssert hasNoDuplicateValues() {
-        return checkRecords(
-                "values",
-                "each of them once",
-                records -> listed("more than once: ", repeatedIn(records)),
-                records -> storiesOf(
-                        records, valuesOf(records.inOrder()).stream().distinct().toList(), true),
-                records -> new Mismatch.Values(actual.name(), records.count(), List.of(), repeatedIn(records)));
-    }
-
-    private static List<String> repeatedIn(TopicRecords records) {
-        Set<Optional<ByteBuffer>> seen = new HashSet<>();
-        return records.inOrder().stream()
-                .filter(record -> !seen.add(Optional.ofNullable(record.value()).map(ByteBuffer::wrap)))
-                .map(TopicAssert::valueOf)
-                .toList();
-    }
-
-    private static @Nullable String listed(String label, List<String> values) {
-        return values.isEmpty() ? null : label + Difference.shown(values);
+        return new TextClaims(this).noDuplicates();
     }
 
     /**
@@ -601,84 +529,24 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * without a key are ignored.
      */
     public TopicAssert hasEachKeyInOnePartition() {
-        return checkRecords(
-                "partitions of each key",
-                "one for each",
-                records -> {
-                    List<String> spread = records.keysInSeveralPartitions();
-                    return spread.isEmpty() ? null : Difference.joined(spread, "; ");
-                },
-                records -> List.of(),
-                records -> null);
-    }
-
-    private static SortedMap<String, List<String>> byKey(List<ReplicaRecord> records, GivenValues given) {
-        SortedMap<String, List<String>> values = new TreeMap<>();
-        records.forEach(record -> values.computeIfAbsent(
-                        String.valueOf(ReplicaRecords.exactKey(record)), key -> new ArrayList<>())
-                .add(given.textOf(ReplicaRecords.exactValue(record))));
-        return values;
-    }
-
-    private static List<String> valuesOf(List<ReplicaRecord> records) {
-        return records.stream().map(TopicAssert::valueOf).toList();
-    }
-
-    private static String valueOf(ReplicaRecord record) {
-        return String.valueOf(ReplicaRecords.exactValue(record));
-    }
-
-    /** Checks a claim that one more record can make false. The check returns null if it is met, and the actual value otherwise. */
-    private TopicAssert checkRecords(
-            String what,
-            String expected,
-            Function<TopicRecords, @Nullable String> check,
-            Telling telling,
-            Function<TopicRecords, @Nullable Mismatch> mismatch) {
-        return checkTopic(what, expected, true, Integer.MAX_VALUE, check, telling, mismatch);
-    }
-
-    private TopicAssert checkTopic(
-            String what,
-            String expected,
-            boolean isAboutAll,
-            int mostKept,
-            Function<TopicRecords, @Nullable String> check,
-            Telling telling,
-            Function<TopicRecords, @Nullable Mismatch> mismatch) {
-        isNotNull();
-        Subject<TopicRecords> subject = subject(() -> look(mostKept).map(records -> worstOutcome(records, check)));
-        Expectation<TopicRecords> expectation = new Expectation<>(
-                qualified(what),
-                expected,
-                records -> {
-                    String other = check.apply(records);
-                    return other == null ? new Met() : new NotYet(other);
-                },
-                state -> told(telling, (TopicRecords) state),
-                mismatch);
-        if (isAboutAll) {
-            checkAll(
-                    () -> check.apply(TopicRecords.none(actual.name(), selection)) == null,
-                    chain -> chain.check(subject, expectation));
-        } else {
-            checkSome(chain -> chain.check(subject, expectation));
-        }
-        return this;
+        return new TextClaims(this).eachKeyInOnePartition();
     }
 
     /**
      * Checks a claim that one more record can make false.
      *
-     * @param holdsWhenEmpty tells whether the claim holds for a topic without records
+     * @param look judges logs; it is used to find out whether the claim holds for a topic without records
      * @param claim checks the claim with the waits of the chain that it gets
      */
-    void checkAll(BooleanSupplier holdsWhenEmpty, Consumer<TopicAssert> claim) {
+    void checkAll(Function<TopicLogs, Checked> look, Consumer<TopicAssert> claim) {
         if (patience() instanceof Eventually eventually && input == null) {
             PendingPolls polls = new PendingPolls(this, eventually);
             boolean wasPending = polls.isPending() || PendingSends.exist(actual);
             claim.accept(this);
-            if ((wasPending || polls.isPending() || PendingSends.exist(actual)) && holdsWhenEmpty.getAsBoolean()) {
+            if ((wasPending || polls.isPending() || PendingSends.exist(actual))
+                    && look.apply(new TopicLogs(actual.name(), selection, List.of()))
+                                    .miss()
+                            == null) {
                 polls.await();
                 PendingSends.await(actual, polls.rest().left());
                 claim.accept(withOnly(polls.rest()));
@@ -702,13 +570,6 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
         return same;
     }
 
-    /** Returns an outcome of the open transactions that fails the check, if there is one. */
-    private static TopicRecords worstOutcome(TopicRecords records, Function<TopicRecords, @Nullable String> check) {
-        return records.extremeOutcomes()
-                .reduce((aborted, committed) -> check.apply(aborted) == null ? committed : aborted)
-                .orElseThrow();
-    }
-
     String qualified(String what) {
         return what + selection.isolation().suffix();
     }
@@ -717,31 +578,12 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
         return actual;
     }
 
-    /** Returns a sentence for each write to the topic whose records cannot be read. */
-    String lostWrites(TopicRecords records) {
-        return told(same -> new RecordStories(actual).ofLostWrites(), records);
-    }
-
-    /** Chooses the stories for the message of a failure. */
-    private interface Telling extends Function<TopicRecords, List<String>> {}
-
-    /** @param isAll true if no other values are expected */
-    private List<String> storiesOf(TopicRecords records, List<String> expected, boolean isAll) {
-        RecordStories stories = new RecordStories(actual);
-        List<String> seen = valuesOf(records.inOrder());
-        Set<String> distinct = new HashSet<>(seen);
-        List<String> told = new ArrayList<>(stories.ofMissing(
-                expected.stream().filter(value -> !distinct.contains(value)).toList()));
-        told.addAll(stories.ofRepeated(records.byPartition(), isAll ? Difference.without(seen, expected) : List.of()));
-        return told;
-    }
-
-    /** Tells nothing about a part of the records, because the stories could be about the others. */
-    private String told(Telling telling, TopicRecords records) {
+    /** Returns the chosen stories for the message of a failure. Tells nothing about a part of the records, because they could be about the others. */
+    String told(Function<RecordStories, List<String>> telling) {
         try {
             return actual.cluster().isClosed() || selection.isPartial()
                     ? ""
-                    : String.join("\n", telling.apply(records));
+                    : String.join("\n", telling.apply(new RecordStories(actual)));
         } catch (RuntimeException e) {
             return "The history of these records cannot be read: " + e;
         }
@@ -776,8 +618,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
                 actual.name());
     }
 
-    Optional<TopicRecords> look(int mostKept) {
-        return actual.exists() ? Optional.of(TopicRecords.of(actual, selection, mostKept)) : Optional.empty();
+    Optional<TopicLogs> logs() {
+        return actual.exists() ? Optional.of(TopicLogs.of(actual, selection)) : Optional.empty();
     }
 
     /** A state that belongs to a topic. */

@@ -26,6 +26,12 @@ class SmallHeapIT {
                 .doesNotContain("truncated", "skipped", "lacks the causes");
     }
 
+    @Test
+    @Tag("long")
+    void assertionsStreamATopicLargerThanTheHeapOrRefuseIt(@TempDir Path folder) throws Exception {
+        assertThat(outputOf(TopicLargerThanTheHeap.class, folder)).contains(TopicLargerThanTheHeap.DONE);
+    }
+
     private static String outputOf(Class<?> program, Path folder) throws Exception {
         Path output = folder.resolve("output");
         ProcessBuilder command = new ProcessBuilder(

@@ -111,11 +111,16 @@ final class ProducerCauses {
         }
     }
 
-    Cause duplicate(List<Copy> copies) {
+    private Cause duplicate(List<Copy> copies) {
+        return duplicate(copies, copies.size());
+    }
+
+    /** @param copies at least the first {@link Diagnosis#MOST_EXAMINED} of all copies, and the last */
+    Cause duplicate(List<Copy> copies, long count) {
         Copy last = copies.get(copies.size() - 1);
         When when = facts.writtenAt(last.partition(), last.record());
-        String text = Words.of(last.record()) + " was written "
-                + (copies.size() == 2 ? "twice" : copies.size() + " times") + ", to " + Words.listed(copies.stream());
+        String text = Words.of(last.record()) + " was written " + (count == 2 ? "twice" : count + " times") + ", to "
+                + Words.listed(copies, count);
         List<Write> acknowledged = copies.stream()
                 .limit(Diagnosis.MOST_EXAMINED)
                 .flatMap(copy -> facts.writeOf(copy.partition(), copy.record()).stream())

@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.TopicHandle;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.content.records.HeapBudget;
 import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.explain.causes.ProducerCauses.Copy;
 import io.tidemark.internal.nodes.account.Account;
@@ -18,9 +19,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Tells an assertion what has happened to the records that it misses, or finds twice. */
 public final class RecordStories {
@@ -165,26 +168,54 @@ public final class RecordStories {
         return new Facts(account, partitions, logs, cluster::timeline);
     }
 
-    /** Returns a sentence for each of the first values that occur more than once among the records of the topic's partitions. */
-    public List<String> ofRepeated(SortedMap<Integer, List<ReplicaRecord>> records, List<String> values) {
+    /**
+     * Returns a sentence for each of the first values that occur more than once.
+     *
+     * @param records passes on the records in which they are counted, each with its partition
+     */
+    public List<String> ofRepeated(List<String> values, Consumer<ObjIntConsumer<ReplicaRecord>> records) {
+        if (values.isEmpty()) {
+            return List.of();
+        }
+        HeapBudget budget = new HeapBudget("The copies of values in " + topic.name(), "Check fewer records");
+        Map<String, Copies> copies = new LinkedHashMap<>();
+        values.stream().distinct().limit(Diagnosis.MOST_EXAMINED).forEach(value -> copies.put(value, new Copies()));
+        records.accept((record, partition) -> {
+            Copies same = copies.get(String.valueOf(ReplicaRecords.exactValue(record)));
+            if (same != null) {
+                same.add(new Copy(new TopicPartition(topic.name(), partition), record), budget);
+            }
+        });
         ProducerCauses causes = new ProducerCauses(new Facts(account, List.of(), List.of(), cluster::timeline));
-        Map<String, List<Copy>> copies = new LinkedHashMap<>();
-        values.stream()
-                .distinct()
-                .limit(Diagnosis.MOST_EXAMINED)
-                .forEach(value -> copies.put(value, new ArrayList<>()));
-        records.forEach((partition, all) ->
-                all.forEach(record -> Optional.ofNullable(copies.get(String.valueOf(ReplicaRecords.exactValue(record))))
-                        .ifPresent(same -> same.add(new Copy(new TopicPartition(topic.name(), partition), record)))));
         return copies.values().stream()
-                .filter(same -> same.size() > 1)
+                .filter(same -> same.count > 1)
                 .limit(MOST_TOLD)
-                .map(same -> same.stream()
-                        .filter(copy -> copy.record().transactionOutcome() == TransactionOutcome.ABORTED)
-                        .findFirst()
-                        .map(aborted -> Words.of(aborted.record()) + " at " + aborted
+                .map(same -> same.aborted == null
+                        ? causes.duplicate(same.kept, same.count).text()
+                        : Words.of(same.aborted.record()) + " at " + same.aborted
                                 + " belongs to an aborted transaction, which readCommitted() leaves out")
-                        .orElseGet(() -> causes.duplicate(same).text()))
                 .toList();
+    }
+
+    /** Counts the records with one value, and keeps the first ones and the last. */
+    private static final class Copies {
+        final List<Copy> kept = new ArrayList<>();
+        long count;
+
+        @Nullable
+        Copy aborted;
+
+        void add(Copy copy, HeapBudget budget) {
+            count++;
+            if (kept.size() > Diagnosis.MOST_EXAMINED) {
+                kept.set(Diagnosis.MOST_EXAMINED, copy);
+            } else {
+                budget.add(copy.record());
+                kept.add(copy);
+            }
+            if (aborted == null && copy.record().transactionOutcome() == TransactionOutcome.ABORTED) {
+                aborted = copy;
+            }
+        }
     }
 }

@@ -73,7 +73,7 @@ public record Symptom(
 
     private static Symptom ofValues(Mismatch.Values values) {
         int missing = values.missing().size();
-        int unexpected = values.unexpected().size();
+        long unexpected = values.unexpectedCount();
         List<String> named = Stream.of(values.missing(), values.unexpected())
                 .flatMap(some -> some.stream().limit(Diagnosis.MOST_EXAMINED))
                 .toList();

@@ -50,7 +50,7 @@ final class Words {
         return records.isEmpty() ? "A batch of " + count(count, "record") : of(records.get(0)) + more(count - 1);
     }
 
-    private static String more(int count) {
+    private static String more(long count) {
         return count <= 0 ? "" : " (and " + count + " more)";
     }
 
@@ -73,6 +73,12 @@ final class Words {
 
     static String listed(Stream<?> items) {
         List<String> all = items.map(Object::toString).distinct().toList();
-        return all.stream().limit(MOST_LISTED).collect(Collectors.joining(", ")) + more(all.size() - MOST_LISTED);
+        return listed(all, all.size());
+    }
+
+    /** @param count the number of all items, which begin with these */
+    static String listed(List<?> first, long count) {
+        return first.stream().limit(MOST_LISTED).map(Object::toString).collect(Collectors.joining(", "))
+                + more(count - MOST_LISTED);
     }
 }

@@ -14,8 +14,14 @@ public sealed interface Mismatch {
      * The topic has other values. If both lists are empty, they have another order or other keys.
      *
      * @param actual the number of records that were compared
+     * @param unexpected the first of the values that were not expected
      */
-    record Values(String topic, long actual, List<String> missing, List<String> unexpected) implements Mismatch {}
+    record Values(String topic, long actual, List<String> missing, List<String> unexpected, long unexpectedCount)
+            implements Mismatch {
+        public Values(String topic, long actual, List<String> missing, List<String> unexpected) {
+            this(topic, actual, missing, unexpected, unexpected.size());
+        }
+    }
 
     /**
      * The records do not pass assertions that the test has given as a lambda.
