@@ -76,7 +76,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
      * assertThat(cluster.partition("orders", 0)).throughout(Duration.ofSeconds(1)).hasLastStableOffset(0);
      * }</pre>
      *
-     * <p>The state is read every 10 ms. A shorter change is found in the logs of the cluster at the end of the time, if the
+     * <p>The state is read every 10 ms, and the records of a large topic less often. A shorter change is found in the logs of the cluster at the end of the time, if the
      * backend can read them. This covers:
      *
      * <ul>
