@@ -2,14 +2,17 @@ package io.tidemark.internal.explain.causes;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
+import io.tidemark.ClusterInternals;
 import io.tidemark.TopicHandle;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.content.records.HeapBudget;
 import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.explain.causes.ProducerCauses.Copy;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;
+import io.tidemark.internal.observe.inspection.PartitionInspection;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionOutcome;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -150,22 +154,39 @@ public final class RecordStories {
         List<PartitionState> partitions = cluster.partitionsNow();
         List<LeaderLog> logs = new ArrayList<>();
         for (PartitionState state : partitions) {
-            List<Predicate<ReplicaRecord>> open = writes.stream()
-                    .filter(write -> write.partition().toString().equals(state.name()))
-                    .map(RecordStories::firstRecordOf)
-                    .collect(Collectors.toCollection(ArrayList::new));
-            if (!open.isEmpty() && state.leader().isPresent()) {
+            List<Write> here = writes.stream()
+                    .filter(write -> write.partition().partition() == state.partition()
+                            && write.partition().topic().equals(state.topic()))
+                    .toList();
+            if (!here.isEmpty() && state.leader().isPresent()) {
+                List<Predicate<ReplicaRecord>> open = here.stream()
+                        .map(RecordStories::firstRecordOf)
+                        .collect(Collectors.toCollection(ArrayList::new));
                 List<ReplicaRecord> kept = new ArrayList<>();
-                topic.partition(state.partition())
-                        .forEachRecordOn(state.leader().getAsInt(), record -> {
-                            if (open.removeIf(isFirst -> isFirst.test(record))) {
-                                kept.add(record);
-                            }
-                        });
+                around(here, state).forEach(record -> {
+                    if (open.removeIf(isFirst -> isFirst.test(record))) {
+                        kept.add(record);
+                    }
+                });
                 logs.add(new LeaderLog(state, kept, 0));
             }
         }
         return new Facts(account, partitions, logs, cluster::timeline);
+    }
+
+    /** Selects the part of the leader's log in which writes begin. A write with {@code acks=0} has no known offset. */
+    private RecordScan around(List<Write> writes, PartitionState state) {
+        RecordScan log = new PartitionInspection(
+                        ClusterInternals.running(cluster).members(),
+                        writes.get(0).partition())
+                .on(state.leader().orElseThrow(), state);
+        LongSummaryStatistics offsets = writes.stream()
+                .mapToLong(Write::baseOffset)
+                .filter(offset -> offset >= 0)
+                .summaryStatistics();
+        return writes.stream().anyMatch(write -> write.acks() == 0)
+                ? log
+                : log.from(offsets.getMin()).below(offsets.getMax() + 1);
     }
 
     /**
