@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -136,18 +137,21 @@ final class RegistrySeries {
 
     private static void fields(Bench bench) throws Exception {
         int size = bench.size();
-        Map<SchemaType, IntFunction<SchemaSource>> formats =
-                Map.of(SchemaType.AVRO, count -> avro("Order", count), SchemaType.JSON, RegistrySeries::jsonSchema);
+        Map<String, IntFunction<SchemaSource>> shapes = new TreeMap<>(Map.of(
+                "avro-record", count -> avro("Order", count),
+                "avro-enum", RegistrySeries::avroEnum,
+                "json-object", RegistrySeries::jsonObject,
+                "json-union", RegistrySeries::jsonUnion));
         try (Registry it = Registry.withSubjects(bench, 0)) {
-            for (SchemaType type : List.of(SchemaType.AVRO, SchemaType.JSON)) {
-                SchemaSource schema = formats.get(type).apply(size);
-                SchemaSource wider = formats.get(type).apply(size + 1);
-                int id = it.registry.subject(type.name()).register(schema).id();
-                bench.alone("register " + type, () -> it.post("/subjects/" + it.fresh() + "/versions", schema));
-                bench.alone("look up " + type, () -> it.post("/subjects/" + type + "?normalize=true", schema));
-                bench.alone("GET " + type, () -> it.http.send("GET /schemas/ids/" + id));
-                bench.alone("check " + type, () -> assertThat(
-                                it.post("/compatibility/subjects/" + type + "/versions", wider)
+            for (String shape : shapes.keySet()) {
+                SchemaSource schema = shapes.get(shape).apply(size);
+                SchemaSource wider = shapes.get(shape).apply(size + 1);
+                int id = it.registry.subject(shape).register(schema).id();
+                bench.alone("register " + shape, () -> it.post("/subjects/" + it.fresh() + "/versions", schema));
+                bench.alone("look up " + shape, () -> it.post("/subjects/" + shape + "?normalize=true", schema));
+                bench.alone("GET " + shape, () -> it.http.send("GET /schemas/ids/" + id));
+                bench.alone("check " + shape, () -> assertThat(
+                                it.post("/compatibility/subjects/" + shape + "/versions", wider)
                                         .path("is_compatible")
                                         .asBoolean())
                         .isTrue());
@@ -238,7 +242,19 @@ final class RegistrySeries {
                         + list(fields, field -> "{\"name\":\"f" + field + "\",\"type\":\"int\",\"default\":0}") + "]}");
     }
 
-    private static SchemaSource jsonSchema(int fields) {
+    private static SchemaSource avroEnum(int symbols) {
+        return SchemaSource.of(
+                SchemaType.AVRO,
+                "{\"type\":\"enum\",\"name\":\"Shop\",\"symbols\":[" + list(symbols, symbol -> "\"S" + symbol + "\"")
+                        + "]}");
+    }
+
+    private static SchemaSource jsonUnion(int constants) {
+        return SchemaSource.of(
+                SchemaType.JSON, "{\"oneOf\":[" + list(constants, value -> "{\"const\":" + value + "}") + "]}");
+    }
+
+    private static SchemaSource jsonObject(int fields) {
         return SchemaSource.of(
                 SchemaType.JSON,
                 "{\"type\":\"object\",\"additionalProperties\":false,\"properties\":{"

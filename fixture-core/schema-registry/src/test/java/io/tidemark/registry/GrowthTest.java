@@ -12,6 +12,7 @@ import io.tidemark.registry.internal.store.Mode;
 import io.tidemark.registry.internal.store.Registration;
 import io.tidemark.registry.internal.store.SchemaStore;
 import io.tidemark.registry.internal.store.SubjectName;
+import io.tidemark.registry.schema.Compatibility;
 import io.tidemark.registry.schema.SchemaSource;
 import io.tidemark.registry.schema.SchemaVersion;
 import io.tidemark.state.ReplicaRecord;
@@ -20,9 +21,12 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Guards how the work of the registry grows. It counts the bytes that a call allocates, which do not depend on the machine's load. */
 class GrowthTest {
@@ -125,6 +129,20 @@ class GrowthTest {
 
             assertThat(bytes / count).isLessThan(10_000);
         }
+    }
+
+    /** To compare each part with each would take more steps than a comparison may. */
+    @ParameterizedTest
+    @ValueSource(strings = {"oneOf", "allOf"})
+    void partsOfAJsonSchemaThatKeepTheirOrderAreComparedInPairs(String keyword) {
+        IntFunction<SchemaSource> parts = count -> Schemas.json("'" + keyword + "':["
+                + IntStream.range(0, count)
+                        .mapToObj(number -> "{'const':" + number + "}")
+                        .collect(joining(",")) + "]");
+        orders.register(parts.apply(2_000));
+
+        assertThat(orders).accepts(parts.apply(2_000), Compatibility.FULL);
+        assertThat(orders.violations(parts.apply(2_001), Compatibility.FULL)).hasSize(1);
     }
 
     /** Adds 1,000 subjects. Half of them share the id of {@link Schemas#EMPTY}, as the keys of many topics do. */

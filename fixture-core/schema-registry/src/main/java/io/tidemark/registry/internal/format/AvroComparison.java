@@ -161,7 +161,8 @@ final class AvroComparison {
 
     private List<Finding> compareValues(Schema reader, Schema writer, Place place) {
         count(writer.getType() == Schema.Type.ENUM ? writer.getEnumSymbols().size() : 0);
-        return SchemaCompatibility.checkReaderWriterCompatibility(empty(reader), empty(writer))
+        return SchemaCompatibility.checkReaderWriterCompatibility(
+                        empty(reader), withoutSharedSymbols(empty(writer), reader))
                 .getResult()
                 .getIncompatibilities()
                 .stream()
@@ -172,6 +173,17 @@ final class AvroComparison {
                                 : place.child(found.getLocation().substring(1)),
                         found.getMessage()))
                 .toList();
+    }
+
+    /** Leaves out the symbols of an enum that the reader has too. The library would search a list for each of them. */
+    private static Schema withoutSharedSymbols(Schema writer, Schema reader) {
+        if (writer.getType() != Schema.Type.ENUM || reader.getType() != Schema.Type.ENUM) {
+            return writer;
+        }
+        List<String> missing = writer.getEnumSymbols().stream()
+                .filter(symbol -> !reader.hasEnumSymbol(symbol))
+                .toList();
+        return Schema.createEnum(writer.getName(), null, writer.getNamespace(), missing);
     }
 
     /** The library would print the whole content of a type, which cannot matter here. */

@@ -15,7 +15,9 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.IntStream;
 
 /**
  * Decides whether one JSON Schema, the reader, allows the documents of another, the writer. The names of the rules
@@ -163,7 +165,8 @@ final class JsonComparison {
         List<JsonValue> promised = conditions.computeIfAbsent(writer, this::conditionsOf);
         List<JsonValue> read = alternatives.computeIfAbsent(reader, JsonComparison::alternativesOf);
         if (isSplit(reader, demanded) || isSplit(writer, promised)) {
-            boolean isRead = demanded.stream().allMatch(one -> promised.stream().anyMatch(other -> reads(one, other)))
+            boolean isRead = IntStream.range(0, demanded.size())
+                            .allMatch(index -> anyFrom(index, promised, other -> reads(demanded.get(index), other)))
                     || !isSplit(reader, demanded)
                             && isSplit(reader, read)
                             && read.stream().anyMatch(one -> reads(one, writer));
@@ -180,12 +183,22 @@ final class JsonComparison {
             return List.of(new Violation("SUM_TYPE_NARROWED", path));
         }
         if (isSplit(reader, read) || isSplit(writer, written)) {
-            boolean isRead = written.stream()
-                    .allMatch(one -> read.stream().anyMatch(other -> reads(other, one))
-                            || isSplit(reader, read) && isSplit(writer, written) && reads(reader, one));
+            boolean isRead = IntStream.range(0, written.size())
+                    .allMatch(index -> anyFrom(index, read, other -> reads(other, written.get(index)))
+                            || isSplit(reader, read) && isSplit(writer, written) && reads(reader, written.get(index)));
             return isRead ? List.of() : combined(read.size() < written.size(), "SUM_TYPE_NARROWED", path);
         }
         return comparePlain(reader, writer, path);
+    }
+
+    /** Tries all parts, beginning at an index. A new version usually keeps their order, so the part at the same index fits. */
+    private static boolean anyFrom(int index, List<JsonValue> parts, Predicate<JsonValue> fits) {
+        for (int tried = 0; tried < parts.size(); tried++) {
+            if (fits.test(parts.get((index + tried) % parts.size()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static List<Violation> combined(boolean isByCount, String ruleOfCount, String path) {
