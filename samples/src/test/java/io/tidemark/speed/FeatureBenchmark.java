@@ -30,6 +30,8 @@ public final class FeatureBenchmark {
         all.addAll(FaultSeries.all());
         all.addAll(RegistrySeries.all());
         all.addAll(ProgramSeries.all());
+        all.addAll(CheckSeries.all());
+        all.addAll(EvidenceSeries.all());
         return all;
     }
 
