@@ -16,14 +16,15 @@ final class LogRanges {
     private boolean hasGaps;
 
     /**
-     * Reads the log of the leader.
+     * Reads the log of the leader from an offset on. All lower offsets count as records.
      *
      * @param skipsRemoved true if the offsets that compaction or deletion have removed count as skipped, false if as records
      */
-    static LogRanges of(PartitionInspection log, PartitionState state, boolean skipsRemoved) {
+    static LogRanges of(PartitionInspection log, PartitionState state, long fromOffset, boolean skipsRemoved) {
         LogRanges ranges = new LogRanges();
+        ranges.endOffset = fromOffset;
         long highWatermark = log.highWatermark(state);
-        log.on(state.leader().orElseThrow(), state).forEachBatch((batch, outcome) -> {
+        log.on(state.leader().orElseThrow(), state).from(fromOffset).forEachBatch((batch, outcome) -> {
             ranges.removedUpTo(batch.baseOffset(), skipsRemoved);
             if (batch.isControl() || outcome == TransactionOutcome.ABORTED) {
                 ranges.skip(batch.baseOffset(), batch.nextOffset());

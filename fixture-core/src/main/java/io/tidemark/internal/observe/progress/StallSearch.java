@@ -72,14 +72,19 @@ public final class StallSearch {
         boolean hasTransactions = view.hasTopic(InternalTopics.TRANSACTION_STATE);
         for (PartitionState partition : partitions) {
             List<Step> steps = history(partition).steps();
+            long readOffset = steps.stream()
+                    .filter(step -> step.nanos() < span.fromNanos())
+                    .mapToLong(Step::lastStableOffset)
+                    .max()
+                    .orElse(0);
             // Without transactions each offset is a record, also if it has been removed since.
-            LongUnaryOperator nextRecord = hasTransactions ? ranges(partition, true)::nextRecord : offset -> offset;
-            long readOffset = 0;
+            LongUnaryOperator nextRecord =
+                    hasTransactions ? ranges(partition, readOffset, true)::nextRecord : offset -> offset;
             for (Step step : steps) {
                 if (nextRecord.applyAsLong(readOffset) < step.lastStableOffset()) {
                     progressNanos.add(step.nanos());
                 }
-                readOffset = step.lastStableOffset();
+                readOffset = Math.max(readOffset, step.lastStableOffset());
             }
         }
         String what = "without a new record for read_committed consumers";
@@ -101,7 +106,7 @@ public final class StallSearch {
                 Selection.storing(InternalTopics.CONSUMER_OFFSETS, groupId).in(view)) {
             ProgressHistory history = history(stored);
             // Compaction removes commits. This notes it.
-            ranges(stored, false);
+            ranges(stored, 0, false);
             GroupCommits commits = new GroupCommits(groupId, logOf(stored), stored, history);
             view.partitions().stream()
                     .filter(partition -> partitionNames.contains(partition.name()))
@@ -116,7 +121,7 @@ public final class StallSearch {
             throw new IllegalStateException(
                     partition.name() + " has lost committed records, so its offsets do not show what was to be read");
         }
-        LogRanges log = ranges(partition, false);
+        LogRanges log = ranges(partition, lowestOffsetInSpan(commits), false);
         Commit last = new Commit(span.fromNanos(), 0);
         for (Commit commit : commits) {
             if (commit.offset() != last.offset()) {
@@ -129,6 +134,15 @@ public final class StallSearch {
             }
         }
         addWait(partition, last, history.stableAt(log.nextRecord(last.offset())), OptionalLong.empty());
+    }
+
+    /** Returns the lowest offset at which a group has stood in the time that is searched. */
+    private long lowestOffsetInSpan(List<Commit> commits) {
+        long lowest = 0;
+        for (Commit commit : commits) {
+            lowest = commit.nanos() < span.fromNanos() ? commit.offset() : Math.min(lowest, commit.offset());
+        }
+        return Math.max(0, lowest);
     }
 
     private void addWait(PartitionState partition, Commit last, OptionalLong inputNanos, OptionalLong endNanos) {
@@ -156,8 +170,8 @@ public final class StallSearch {
                 .isPresent();
     }
 
-    private LogRanges ranges(PartitionState partition, boolean skipsRemoved) {
-        LogRanges ranges = LogRanges.of(logOf(partition), partition, skipsRemoved);
+    private LogRanges ranges(PartitionState partition, long fromOffset, boolean skipsRemoved) {
+        LogRanges ranges = LogRanges.of(logOf(partition), partition, fromOffset, skipsRemoved);
         if (ranges.hasGaps()) {
             incomplete.add(partition.name());
         }
