@@ -98,6 +98,7 @@ public final class TopicHandle {
      * Returns all committed records of the topic, partition by partition. They are read from the leaders' files.
      *
      * @throws IllegalStateException if a partition has no leader
+     * @throws ClusterException if the records need more than half of the heap; {@link #forEachRecord} has no limit
      */
     public List<ReplicaRecord> committedRecords() {
         return readableRecords(false);
@@ -108,6 +109,7 @@ public final class TopicHandle {
      * They are read from the leaders' files.
      *
      * @throws IllegalStateException if a partition has no leader
+     * @throws ClusterException if the records need more than half of the heap; {@link #forEachRecord} has no limit
      */
     public List<ReplicaRecord> readCommittedRecords() {
         return readableRecords(true);

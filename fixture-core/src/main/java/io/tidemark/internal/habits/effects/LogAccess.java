@@ -72,7 +72,7 @@ public final class LogAccess {
     public static void forEachRecord(Cluster cluster, TopicPartition partition, Consumer<ReplicaRecord> take) {
         PartitionInspection log =
                 new PartitionInspection(ClusterInternals.running(cluster).nodes(), partition);
-        log.forEachReadable(log.state(), true, take);
+        log.readable(log.state(), true).forEach(take);
     }
 
     public static boolean isCompacted(Cluster cluster, int brokerId, String topic) {

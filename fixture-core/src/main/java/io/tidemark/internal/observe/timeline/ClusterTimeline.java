@@ -65,7 +65,7 @@ public final class ClusterTimeline {
             if (reader != null && leader >= 0 && nodes.broker(leader).hasFiles()) {
                 PartitionInspection log =
                         new PartitionInspection(nodes, new TopicPartition(partition.topic(), partition.partition()));
-                events.read(partition.name(), () -> log.forEachRecordOn(leader, reader));
+                events.read(partition.name(), () -> log.on(leader, partition).forEach(reader));
             }
         }
     }

@@ -77,7 +77,7 @@ class RecordScanTest {
     void transactionsOutsideOfTheRangeAreNotRead() {
         commit(1_000);
 
-        assertThat(all.from(1_000).below(1_002).without(ABORTED).count()).isEqualTo(1);
+        assertThat(all.from(1_000).below(1_002).without(OPEN).count()).isEqualTo(1);
         assertThat(batchesRead).isEqualTo(4);
     }
 
