@@ -26,6 +26,7 @@ public final class FeatureBenchmark {
         List<Series> all = new ArrayList<>();
         // Each class with series has a line here.
         all.addAll(LogSeries.all());
+        all.addAll(ClaimSeries.all());
         all.addAll(GroupSeries.all());
         all.addAll(FaultSeries.all());
         all.addAll(RegistrySeries.all());
