@@ -2,7 +2,9 @@ package io.tidemark.junit5.internal.manners;
 
 import io.tidemark.internal.support.forks.BuildRun;
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.JUnitException;
 import org.junit.platform.engine.Filter;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.reporting.ReportEntry;
+import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -56,8 +60,7 @@ final class PlatformRun implements TestExecutionListener {
             return false;
         }
         try {
-            boolean hasIncidents =
-                    settings.chaos().isBlank() ? SessionSettings.hasIncidentsAnnotation(plan) : settings.hasIncidents();
+            boolean hasIncidents = settings.chaos().isBlank() ? hasIncidentsAnnotation(plan) : settings.hasIncidents();
             if (settings.asksForChecks() || hasIncidents) {
                 RunReport current = earlier == null ? new RunReport(settings) : earlier;
                 report = current;
@@ -205,5 +208,34 @@ final class PlatformRun implements TestExecutionListener {
                             : " " + shown);
         }
         return test.getDisplayName();
+    }
+
+    /** Returns true if a test of a plan has {@code @Incidents}. It goes by the name, so that other runs do not load the annotation. */
+    static boolean hasIncidentsAnnotation(TestPlan plan) {
+        Set<Class<?>> seen = new HashSet<>();
+        return plan.countTestIdentifiers(test -> {
+                    try {
+                        TestSource source = test.getSource().orElse(null);
+                        return isOfJupiter(test)
+                                && (source instanceof MethodSource method
+                                        ? hasIncidents(method.getJavaMethod(), seen)
+                                        : source instanceof ClassSource type
+                                                && hasIncidents(type.getJavaClass(), seen));
+                    } catch (RuntimeException | LinkageError e) {
+                        // A source may name a class that cannot be loaded. Before JUnit 5.7, it does not give its
+                        // method.
+                        return false;
+                    }
+                })
+                > 0;
+    }
+
+    /** Also looks where Jupiter does: at the annotations of annotations, and at interfaces. */
+    private static boolean hasIncidents(AnnotatedElement element, Set<Class<?>> seen) {
+        return Stream.<Class<?>>concat(
+                        Stream.of(element.getAnnotations()).map(Annotation::annotationType),
+                        element instanceof Class<?> type ? Stream.of(type.getInterfaces()) : Stream.empty())
+                .anyMatch(type -> type.getName().equals("io.tidemark.junit5.Incidents")
+                        || (seen.add(type) && hasIncidents(type, seen)));
     }
 }

@@ -2,18 +2,11 @@ package io.tidemark.junit5.internal.manners;
 
 import io.tidemark.internal.support.names.RunProperties;
 import io.tidemark.settings.Incident;
-import java.lang.annotation.Annotation;
-import java.lang.reflect.AnnotatedElement;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.Filter;
-import org.junit.platform.engine.TestSource;
-import org.junit.platform.engine.support.descriptor.ClassSource;
-import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.LauncherDiscoveryListener;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -58,38 +51,9 @@ final class SessionSettings implements LauncherDiscoveryListener, TestExecutionL
         if (!hasEnded
                 && (System.getProperty("tidemark.replay.limit.seconds") != null
                         || System.getProperty(Incident.PROPERTY) != null
-                        || hasIncidentsAnnotation(plan))) {
+                        || PlatformRun.hasIncidentsAnnotation(plan))) {
             laterTests = LaterTests.in(plan);
         }
-    }
-
-    /** Returns true if a test of a plan has {@code @Incidents}. It goes by the name, so that other runs do not load the annotation. */
-    static boolean hasIncidentsAnnotation(TestPlan plan) {
-        Set<Class<?>> seen = new HashSet<>();
-        return plan.countTestIdentifiers(test -> {
-                    try {
-                        TestSource source = test.getSource().orElse(null);
-                        return PlatformRun.isOfJupiter(test)
-                                && (source instanceof MethodSource method
-                                        ? hasIncidents(method.getJavaMethod(), seen)
-                                        : source instanceof ClassSource type
-                                                && hasIncidents(type.getJavaClass(), seen));
-                    } catch (RuntimeException | LinkageError e) {
-                        // A source may name a class that cannot be loaded. Before JUnit 5.7, it does not give its
-                        // method.
-                        return false;
-                    }
-                })
-                > 0;
-    }
-
-    /** Also looks where Jupiter does: at the annotations of annotations, and at interfaces. */
-    private static boolean hasIncidents(AnnotatedElement element, Set<Class<?>> seen) {
-        return Stream.<Class<?>>concat(
-                        Stream.of(element.getAnnotations()).map(Annotation::annotationType),
-                        element instanceof Class<?> type ? Stream.of(type.getInterfaces()) : Stream.empty())
-                .anyMatch(type -> type.getName().equals("io.tidemark.junit5.Incidents")
-                        || (seen.add(type) && hasIncidents(type, seen)));
     }
 
     /** Returns the filters by which the build has selected the tests, for example by tags. */
