@@ -2,7 +2,6 @@ package io.tidemark.internal.observe.inspection;
 
 import io.tidemark.broker.faults.control.MetadataReport;
 import io.tidemark.broker.record.EndTransactionMarker;
-import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.broker.types.Uuid;
@@ -16,7 +15,6 @@ import io.tidemark.internal.nodes.node.Node;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ProducerState;
-import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.TransactionMarker;
 import io.tidemark.state.TransactionOutcome;
 import java.nio.file.Path;
@@ -26,8 +24,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -91,32 +87,12 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
         return readCommitted ? all.without(TransactionOutcome.ABORTED).without(TransactionOutcome.OPEN) : all;
     }
 
-    /** Returns the records of {@link #on(int)} as a list. */
-    public List<ReplicaRecord> recordsOn(int brokerId) {
-        return on(brokerId).toList(budget());
-    }
-
     /** Returns the limit for a list of the records of this partition. */
     public HeapBudget budget() {
         return new HeapBudget("The records of " + partition, "Read them one by one with forEachRecordOn");
     }
 
-    /** Passes on the records of {@link #on(int)}. */
-    public void forEachRecordOn(int brokerId, Consumer<ReplicaRecord> take) {
-        on(brokerId).forEach(take);
-    }
-
-    /** Passes on the batches of {@link #on(int)}. */
-    public void forEachBatchOn(int brokerId, BiConsumer<RecordBatch, TransactionOutcome> take) {
-        on(brokerId).forEachBatch(take);
-    }
-
-    /** Returns the transaction markers in the log of one broker. */
-    public List<TransactionMarker> markersOn(int brokerId) {
-        return markersOn(brokerId, null);
-    }
-
-    /** Returns the same markers, and takes a view only if the state is null. */
+    /** Returns the transaction markers in the log of one broker. Takes a view only if the state is null. */
     public List<TransactionMarker> markersOn(int brokerId, @Nullable PartitionState state) {
         List<TransactionMarker> markers = new ArrayList<>();
         batchesOn(nodes.broker(brokerId), state).forEach(batch -> {
@@ -173,21 +149,6 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
         MetadataReport metadata = nodes.viewOfMetadata().metadata();
         MetadataReport.Topic current = metadata == null ? null : metadata.topic(partition.topic());
         return current == null ? null : current.id().toString();
-    }
-
-    /** Returns the records below the high watermark. */
-    public List<ReplicaRecord> committedRecords() {
-        return readableRecords(state(), false);
-    }
-
-    /** Returns the {@link #readable} records as a list. */
-    public List<ReplicaRecord> readableRecords(PartitionState state, boolean readCommitted) {
-        return readable(state, readCommitted).toList(budget());
-    }
-
-    /** Passes on the {@link #readable} records. */
-    public void forEachReadable(PartitionState state, boolean readCommitted, Consumer<ReplicaRecord> take) {
-        readable(state, readCommitted).forEach(take);
     }
 
     /** Returns the offset after the last batch that the leader has of earlier leader epochs, but at most {@code maxOffset}. */
