@@ -5,7 +5,6 @@ import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.state.ReplicaRecord;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -52,9 +51,11 @@ final class AnyRecord<K, V> implements Function<TopicLogs, Checked> {
         private final Deque<Sized<K, V>> last = new ArrayDeque<>();
 
         /** The newest records before those, in the partition that is being read. */
-        private final Deque<Sized<K, V>> window = new ArrayDeque<>();
+        private Deque<Sized<K, V>> window = new ArrayDeque<>();
 
-        private final Deque<Sized<K, V>> ofEarlierPartitions = new ArrayDeque<>();
+        /** The windows of earlier partitions. They are tried in turn, each from its end. */
+        private final Deque<Deque<Sized<K, V>>> windows = new ArrayDeque<>();
+
         private long windowBytes;
         private boolean isFound;
 
@@ -73,8 +74,8 @@ final class AnyRecord<K, V> implements Function<TopicLogs, Checked> {
             Sized<K, V> next = last.removeFirst();
             if (!window.isEmpty()
                     && window.getLast().record().partition() != next.record().partition()) {
-                ofEarlierPartitions.addAll(window);
-                window.clear();
+                windows.addFirst(window);
+                window = new ArrayDeque<>();
                 windowBytes = 0;
             }
             window.addLast(next);
@@ -92,15 +93,21 @@ final class AnyRecord<K, V> implements Function<TopicLogs, Checked> {
         Miss judge(TopicRecords records) {
             Deque<Supplier<String>> reasons = new ArrayDeque<>();
             Throwable ofLast = null;
-            for (Deque<Sized<K, V>> kept : List.of(last, window, ofEarlierPartitions)) {
-                while (!isFound && !kept.isEmpty()) {
-                    Sized<K, V> next = kept.removeLast();
-                    Throwable failure = failureOf(next);
-                    isFound = failure == null;
-                    ofLast = ofLast == null ? failure : ofLast;
-                    if (failure != null && reasons.size() < MAX_SHOWN) {
-                        reasons.addFirst(() -> reasonOf(records.name(), next.record(), failure));
-                    }
+            while (!isFound && !last.isEmpty()) {
+                Sized<K, V> next = last.removeLast();
+                Throwable failure = failureOf(next);
+                isFound = failure == null;
+                ofLast = ofLast == null ? failure : ofLast;
+                if (failure != null) {
+                    reasons.addFirst(() -> reasonOf(records.name(), next.record(), failure));
+                }
+            }
+            windows.addFirst(window);
+            while (!isFound && !windows.isEmpty()) {
+                Deque<Sized<K, V>> next = windows.removeFirst();
+                if (!next.isEmpty()) {
+                    isFound = failureOf(next.removeLast()) == null;
+                    windows.addLast(next);
                 }
             }
             String heading = records.count() > MAX_SHOWN ? "These are the last " + MAX_SHOWN + " records.\n" : "";

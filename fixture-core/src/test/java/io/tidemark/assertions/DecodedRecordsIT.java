@@ -113,7 +113,7 @@ class DecodedRecordsIT {
             assertThat(record.value().startsWith("a299x")).isTrue();
         });
 
-        assertThat(runs).hasValueLessThan(COUNT / 2);
+        assertThat(runs).hasValueLessThan(10);
         records.anySatisfy(
                 record -> assertThat(record.value().startsWith("a0x")).isTrue());
     }
