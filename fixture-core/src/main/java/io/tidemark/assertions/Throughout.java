@@ -64,7 +64,11 @@ record Throughout(Duration time, Duration pollInterval, Duration maxUnknown, boo
         }
         if (!(last.verdict() instanceof Met)) {
             long passedMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-            return unmet(subject, expectation, last, "after " + passedMs + " of " + Deadline.capped(time).toMillis() + " ms.");
+            return unmet(
+                    subject,
+                    expectation,
+                    last,
+                    "after " + passedMs + " of " + Deadline.capped(time).toMillis() + " ms.");
         }
         S now = Objects.requireNonNull(last.state());
         List<Verdict> between = new ArrayList<>();
@@ -82,7 +86,8 @@ record Throughout(Duration time, Duration pollInterval, Duration maxUnknown, boo
                         subject,
                         expectation.reporting(state -> null),
                         new Look<>(verdict, now),
-                        "for a moment within " + Deadline.capped(time).toMillis() + " ms; see cluster.timeline(). The state now is:"))
+                        "for a moment within " + Deadline.capped(time).toMillis()
+                                + " ms; see cluster.timeline(). The state now is:"))
                 .orElse(null);
     }
 

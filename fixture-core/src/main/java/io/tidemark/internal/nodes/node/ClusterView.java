@@ -166,7 +166,6 @@ public final class ClusterView {
     }
 
     public boolean hasTopic(String topic) {
-
         return metadata != null && metadata.topic(topic) != null;
     }
 
@@ -234,7 +233,6 @@ public final class ClusterView {
 
     /** Returns the names of all topics, including internal ones. */
     public SortedSet<String> allTopics() {
-
         return metadata == null
                 ? new TreeSet<>()
                 : new TreeSet<>(metadata.topics().keySet());
@@ -250,7 +248,6 @@ public final class ClusterView {
 
     /** Returns true if the newest metadata is newer than the given offset and does not contain the topic. */
     public boolean isDeletedSince(long metadataOffset, String topic) {
-
         return metadata != null && metadata.lastOffset() > metadataOffset && metadata.topic(topic) == null;
     }
 
@@ -319,7 +316,6 @@ public final class ClusterView {
     }
 
     private MetadataReport requiredMetadata() {
-
         if (metadata == null) {
             throw new IllegalStateException(
                     "No node of the cluster answers: " + states + "; restart or resume one of them");
