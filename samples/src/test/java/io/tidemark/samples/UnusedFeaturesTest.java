@@ -201,12 +201,15 @@ class UnusedFeaturesTest {
 
     /**
      * The limit is just above what was measured. Raise it only for something that every test needs. Lambdas do not
-     * count, because each thread that races to link one defines a class for it.
+     * count, because each thread that races to link one defines a class for it. Neither do the classes that map an index: on a
+     * busy machine, the metadata log grows to its first entry.
      */
     @Test
     void theNumberOfClassesDoesNotGrow() {
         assertThat(classes.stream()
                         .filter(name -> name.startsWith("io.tidemark.") && !name.contains("$$Lambda"))
+                        .filter(name ->
+                                !name.matches(".*\\.(Mapping(\\$\\w+)?|TrackedMapping|\\w+MappedFile|TimestampOffset)"))
                         .count())
                 .isLessThan(1_110);
     }
