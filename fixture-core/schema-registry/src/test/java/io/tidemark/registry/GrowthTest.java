@@ -171,6 +171,7 @@ class GrowthTest {
         return least;
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // each caller allocates the buffer
     private ReplicaRecord decoded(String topic, ByteBuffer value) {
         return new RecordDecoder(store, topic, ReplicaRecord.unstored(null, value.array(), List.of()), false, false)
                 .decode();

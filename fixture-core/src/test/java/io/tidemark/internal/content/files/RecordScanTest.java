@@ -50,7 +50,7 @@ class RecordScanTest {
     void eachRangeOfACompactedLogWithTransactionsHasItsRecordsAndTheirNumber() {
         Random random = new Random(1);
         for (int i = 0; i < 400; i++) {
-            long producerId = random.nextInt(4) - 1;
+            long producerId = random.nextInt(4) - 1L;
             if (producerId >= 0 && random.nextInt(3) == 0) {
                 end(producerId, random.nextBoolean());
             } else {

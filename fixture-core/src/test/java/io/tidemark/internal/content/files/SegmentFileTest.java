@@ -78,6 +78,7 @@ class SegmentFileTest {
         }
     }
 
+    @SuppressWarnings("ByteBufferBackingArray") // each caller allocates the buffer
     private void writeIndex(ByteBuffer index) throws IOException {
         Files.write(folder.resolve("00000000000000001000.index"), index.array());
     }
