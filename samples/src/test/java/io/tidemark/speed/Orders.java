@@ -2,13 +2,16 @@ package io.tidemark.speed;
 
 import io.tidemark.Cluster;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** Writes numbered orders, and reads them as a test does without Tidemark's assertions. */
 final class Orders {
@@ -53,12 +56,11 @@ final class Orders {
             String topic,
             Map<TopicPartition, Long> starts,
             Consumer<ConsumerRecord<String, String>> take) {
-        Map<String, String> config = Map.of(
-                "enable.auto.commit", "false",
-                "isolation.level", "read_committed",
-                "fetch.max.wait.ms", "10",
-                "max.poll.records", "5000");
-        try (var consumer = cluster.clients().consumer(String.class, String.class, config)) {
+        Map<String, Object> config = new HashMap<>(cluster.clientConfig());
+        config.put("isolation.level", "read_committed");
+        config.put("fetch.max.wait.ms", "10");
+        config.put("max.poll.records", "5000");
+        try (var consumer = new KafkaConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
             List<TopicPartition> all = consumer.partitionsFor(topic).stream()
                     .map(partition -> new TopicPartition(topic, partition.partition()))
                     .toList();
