@@ -24,16 +24,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Applications that pass by luck are named with their loss, and careful ones are not. */
+/**
+ * Applications that pass by luck are named with their loss, and careful ones are not. The tests run alone, because each second run loads
+ * the clients again, and many of those at a time exceed their time limit on two cores.
+ */
 @Tag("slow")
 @Timeout(300)
-@Execution(ExecutionMode.CONCURRENT)
+@Isolated
 class NearMissesIT {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
