@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class RecordScan {
+    public static final RecordScan EMPTY = of((fromOffset, take) -> {});
+
     private final BatchSource source;
     private final long fromOffset;
     private final long endOffset;

@@ -56,7 +56,7 @@ final class FinalLogs {
         return states.containsKey(partition) && hasLeader(partition)
                 ? new PartitionInspection(ClusterInternals.running(cluster).nodes(), partition)
                         .on(state(partition).leader().orElseThrow(), state(partition))
-                : RecordScan.of((fromOffset, take) -> {});
+                : RecordScan.EMPTY;
     }
 
     private PartitionState state(TopicPartition partition) {

@@ -31,8 +31,6 @@ import org.jspecify.annotations.Nullable;
  * do show the order, and what was written before the input cannot follow from it. Not thread-safe.
  */
 final class Route {
-    private static final RecordScan NOTHING = RecordScan.of((fromOffset, take) -> {});
-
     private final ClusterNodes nodes;
     private final ClusterView view;
     private final Account account;
@@ -197,11 +195,11 @@ final class Route {
     private RecordScan log(PartitionState partition) {
         return hasLog(partition)
                 ? new PartitionInspection(nodes, nameOf(partition)).readable(partition, false)
-                : NOTHING;
+                : RecordScan.EMPTY;
     }
 
     /** Selects the records that were appended during the test. */
     private RecordScan newRecords(PartitionState partition) {
-        return hasLog(partition) ? scope.newRecords().apply(partition, log(partition)) : NOTHING;
+        return hasLog(partition) ? scope.newRecords().apply(partition, log(partition)) : RecordScan.EMPTY;
     }
 }

@@ -41,8 +41,6 @@ import java.util.stream.Collectors;
  * logs, so no clock matters. A returned state is the given one with the logged changes; what no log has stays as given.
  */
 public final class Period {
-    private static final RecordScan NOTHING = RecordScan.of((fromOffset, take) -> {});
-
     private final ClusterNodes nodes;
     private final ClusterView from;
     private final ClusterView to;
@@ -193,7 +191,7 @@ public final class Period {
     /** Selects the records of {@link #forEachNewRecord}. */
     public RecordScan newRecords(String partitionName) {
         PartitionState now = to.partitionNamed(partitionName);
-        return now == null ? NOTHING : logIfGrown(now).from(startOffset(now));
+        return now == null ? RecordScan.EMPTY : logIfGrown(now).from(startOffset(now));
     }
 
     private static Optional<PartitionState> in(ClusterView view, String topic, int partition) {
@@ -211,6 +209,6 @@ public final class Period {
         return now.highWatermark().orElse(0) > startOffset(now)
                         && nodes.broker(now.leader().orElseThrow()).hasFiles()
                 ? new PartitionInspection(nodes, new TopicPartition(now.topic(), now.partition())).readable(now, false)
-                : NOTHING;
+                : RecordScan.EMPTY;
     }
 }
