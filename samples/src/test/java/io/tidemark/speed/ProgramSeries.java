@@ -113,8 +113,10 @@ final class ProgramSeries {
             List<String> ids =
                     IntStream.range(0, size).mapToObj(number -> "id-" + number).toList();
             Bench.Job create = () -> {
-                // Fencing creates an id.
-                it.admin.fenceProducers(ids).all().get();
+                // Fencing creates an id. One call for hundreds of ids would exceed the timeout of the client.
+                for (String id : ids) {
+                    it.admin.fenceProducers(List.of(id)).all().get();
+                }
                 KafkaFuture.allOf(ids.stream()
                                 .map(id -> it.commit(id, partitionsOf("orders", 1)))
                                 .toArray(KafkaFuture<?>[]::new))
