@@ -235,14 +235,23 @@ final class Group implements AutoCloseable {
                         .map(member -> nameOf(member.id()) + "/" + member.epoch())
                         .sorted()
                         .toList()
-                + " have "
-                + members.stream()
-                        .map(member -> member.assignment().values().stream()
-                                .mapToInt(List::size)
-                                .sum())
-                        .sorted()
-                        .toList()
-                + " of " + covered(members);
+                + " have " + sizes(members) + " of " + covered(members);
+    }
+
+    /**
+     * Returns the sorted sizes of the assignments. If three members share two partitions, the largest is any number on Kafka: the hashes
+     * of their ids decide whether one of them gets both, which {@code AssignorsBesideKafkaTest} shows.
+     */
+    private List<String> sizes(List<GroupProtocol.Described> members) {
+        List<String> sizes = members.stream()
+                .map(member -> member.assignment().values().stream()
+                        .mapToInt(List::size)
+                        .sum())
+                .sorted()
+                .map(String::valueOf)
+                .toList();
+        boolean varies = sizes.equals(List.of("1", "1", "1")) || sizes.equals(List.of("1", "1", "2"));
+        return stage.isKafka && isShare && varies ? List.of("1", "1", Trace.ANY_NUMBER) : sizes;
     }
 
     private List<String> covered(List<GroupProtocol.Described> members) {

@@ -20,7 +20,7 @@ record Trace(List<Step> steps, List<SortedMap<String, String>> states) {
     /** The end of the name of a fact that holds the answers to one step. */
     static final String ANSWER = " answer";
 
-    /** Stands in a fact of Kafka for a number that depends on how many heartbeats were sent. */
+    /** Stands in a fact of Kafka for a number that depends on chance, or on how many heartbeats were sent. */
     static final String ANY_NUMBER = "*";
 
     private static final String NONE = "-";

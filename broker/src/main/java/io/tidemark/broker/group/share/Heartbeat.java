@@ -138,11 +138,9 @@ final class Heartbeat {
                         member.rackId(),
                         topics.idsOf(member.topics()),
                         group.target().of(memberId))));
-        boolean isUniform = inputs.values().stream()
-                        .map(AssignorInput.Member::topicIds)
-                        .distinct()
-                        .count()
-                == 1;
+        // As in Kafka, the names count, also those of topics that do not exist.
+        boolean isUniform =
+                members.values().stream().map(ShareMember::topics).distinct().count() == 1;
         return new AssignorInput(inputs, assignable(), isUniform, topics.image());
     }
 

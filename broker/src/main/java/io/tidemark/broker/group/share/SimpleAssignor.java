@@ -5,42 +5,32 @@ import io.tidemark.broker.group.assignment.AssignorInput;
 import io.tidemark.broker.group.assignment.PartitionAssignor;
 import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
- * Assigns each partition to at least one member and each member at least one partition, if it subscribes to any. Members
- * read the same number of partitions, as far as their subscriptions allow it, and keep most of those that they had.
+ * Assigns each partition to the same number of members: the lowest that gives each member a partition (KIP-932). The sizes of the
+ * assignments differ by at most one, and members keep the partitions that this allows. As in Kafka, these rules hold for each topic on
+ * its own if the members subscribe to different topics.
  */
 public final class SimpleAssignor implements PartitionAssignor {
-    /** The partitions of a member, while they are assigned. */
+    private record Partition(Uuid topicId, int number) {}
+
+    /** A member, with the number of partitions that it has got of the topics that are assigned together. */
     private static final class Draft {
         private final String memberId;
-        private final AssignorInput.Member member;
-        private final SortedMap<Uuid, SortedSet<Integer>> partitions = new TreeMap<>();
+        private final Assignment current;
         private int size;
 
-        Draft(String memberId, AssignorInput.Member member) {
+        Draft(String memberId, Assignment current) {
             this.memberId = memberId;
-            this.member = member;
-        }
-
-        void add(Uuid topicId, int partition) {
-            partitions.computeIfAbsent(topicId, id -> new TreeSet<>()).add(partition);
-            size++;
-        }
-
-        boolean isSubscribedTo(Uuid topicId) {
-            return member.topicIds().contains(topicId);
-        }
-
-        /** Returns whether the member has the partition already and has not reached its quota. */
-        boolean keeps(Uuid topicId, int partition, int quota) {
-            return size < quota && member.current().contains(topicId, partition);
+            this.current = current;
         }
     }
 
@@ -51,50 +41,70 @@ public final class SimpleAssignor implements PartitionAssignor {
 
     @Override
     public SortedMap<String, Assignment> assign(AssignorInput input) {
-        List<Draft> drafts = new ArrayList<>();
-        input.members().forEach((memberId, member) -> drafts.add(new Draft(memberId, member)));
-        int partitionCount = input.partitionCounts().values().stream()
-                .mapToInt(Integer::intValue)
-                .sum();
-        if (partitionCount > 0) {
-            int sharers = divideUp(drafts.size(), partitionCount);
-            int quota = divideUp(partitionCount * sharers, drafts.size());
-            input.partitionCounts().forEach((topicId, count) -> {
-                for (int partition = 0; partition < count; partition++) {
-                    assign(topicId, partition, sharers, quota, drafts);
-                }
-            });
-            drafts.forEach(draft -> giveOne(input, draft));
+        Map<Partition, List<Draft>> readers = new LinkedHashMap<>();
+        if (input.isUniform()) {
+            readers.putAll(assignTogether(input, input.partitionCounts().keySet()));
+        } else {
+            input.partitionCounts().keySet().forEach(id -> readers.putAll(assignTogether(input, List.of(id))));
         }
+        Map<String, List<Partition>> byMember = new TreeMap<>();
+        readers.forEach((partition, drafts) ->
+                drafts.forEach(draft -> byMember.computeIfAbsent(draft.memberId, id -> new ArrayList<>())
+                        .add(partition)));
         SortedMap<String, Assignment> result = new TreeMap<>();
-        drafts.forEach(draft -> result.put(draft.memberId, Assignment.of(draft.partitions)));
+        for (String memberId : input.members().keySet()) {
+            result.put(
+                    memberId,
+                    Assignment.of(
+                            byMember.getOrDefault(memberId, List.of()),
+                            Partition::topicId,
+                            partition -> List.of(partition.number)));
+        }
         return result;
     }
 
-    private static int divideUp(int dividend, int divisor) {
-        return (dividend + divisor - 1) / divisor;
+    /** Returns the members that read each partition of these topics. */
+    private static Map<Partition, List<Draft>> assignTogether(AssignorInput input, Collection<Uuid> topicIds) {
+        List<Draft> drafts = input.members().entrySet().stream()
+                .filter(member -> member.getValue().topicIds().containsAll(topicIds))
+                .map(member -> new Draft(member.getKey(), member.getValue().current()))
+                .toList();
+        Map<Partition, List<Draft>> readers = new LinkedHashMap<>();
+        topicIds.forEach(topicId -> IntStream.range(0, input.partitionCount(topicId))
+                .forEach(number -> readers.put(new Partition(topicId, number), new ArrayList<>())));
+        if (!drafts.isEmpty() && !readers.isEmpty()) {
+            int sharers = (drafts.size() + readers.size() - 1) / readers.size();
+            keep(readers, sharers, drafts);
+            readers.values().forEach(ofPartition -> fill(ofPartition, sharers, drafts));
+        }
+        return readers;
     }
 
-    /** Assigns a partition: first to members that keep it, then to those with the fewest partitions. */
-    private static void assign(Uuid topicId, int partition, int sharers, int quota, List<Draft> drafts) {
-        Comparator<Draft> order = Comparator.comparing((Draft draft) -> !draft.keeps(topicId, partition, quota))
-                .thenComparing(draft -> draft.size)
-                .thenComparing(draft -> draft.memberId);
-        drafts.stream()
-                .filter(draft -> draft.isSubscribedTo(topicId))
-                .sorted(order)
-                .limit(sharers)
-                .forEach(draft -> draft.add(topicId, partition));
+    /** Leaves members their partitions, up to an even share. Where the division leaves a rest, that many members may keep one more. */
+    private static void keep(Map<Partition, List<Draft>> readers, int sharers, List<Draft> drafts) {
+        int share = readers.size() * sharers / drafts.size();
+        int rest = readers.size() * sharers % drafts.size();
+        for (Map.Entry<Partition, List<Draft>> entry : readers.entrySet()) {
+            for (Draft draft : drafts) {
+                if (entry.getValue().size() < sharers
+                        && draft.size < share + Math.min(1, rest)
+                        && draft.current.contains(entry.getKey().topicId, entry.getKey().number)) {
+                    entry.getValue().add(draft);
+                    rest -= ++draft.size > share ? 1 : 0;
+                }
+            }
+        }
     }
 
-    /** Gives a member that got nothing a partition of its first topic. */
-    private static void giveOne(AssignorInput input, Draft draft) {
-        if (draft.size == 0) {
-            draft.member.topicIds().stream()
-                    .filter(topicId -> input.partitionCount(topicId) > 0)
-                    .findFirst()
-                    .ifPresent(topicId -> draft.add(
-                            topicId, Math.floorMod(draft.memberId.hashCode(), input.partitionCount(topicId))));
+    /** Gives a partition the members that it lacks, beginning with those that have the fewest partitions. */
+    private static void fill(List<Draft> readers, int sharers, List<Draft> drafts) {
+        while (readers.size() < sharers) {
+            Draft next = drafts.stream()
+                    .filter(draft -> !readers.contains(draft))
+                    .min(Comparator.comparingInt(draft -> draft.size))
+                    .orElseThrow();
+            readers.add(next);
+            next.size++;
         }
     }
 }

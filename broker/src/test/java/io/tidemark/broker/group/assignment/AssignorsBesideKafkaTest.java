@@ -2,6 +2,7 @@ package io.tidemark.broker.group.assignment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.broker.group.share.SimpleAssignor;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.types.Uuid;
 import java.util.ArrayList;
@@ -17,12 +18,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
-import org.apache.kafka.coordinator.group.api.assignor.ConsumerGroupPartitionAssignor;
+import java.util.stream.IntStream;
 import org.apache.kafka.coordinator.group.api.assignor.GroupSpec;
 import org.apache.kafka.coordinator.group.api.assignor.MemberAssignment;
 import org.apache.kafka.coordinator.group.api.assignor.MemberSubscription;
 import org.apache.kafka.coordinator.group.api.assignor.SubscribedTopicDescriber;
 import org.apache.kafka.coordinator.group.api.assignor.SubscriptionType;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -41,6 +43,71 @@ class AssignorsBesideKafkaTest {
     @ValueSource(strings = {"uniform", "range"})
     void assignsLikeKafkaWhenMembersSubscribeToDifferentTopics(String name) {
         compare(name, false);
+    }
+
+    /** Kafka reaches the balance that it aims at if no member has partitions yet, so that assignment is the measure. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shareGroupsAreAsBalancedAsNewOnesOfKafka(boolean isUniform) {
+        for (int seed = 0; seed < GROUPS; seed++) {
+            Scenario scenario = new Scenario(seed, isUniform);
+            for (int step = 0; step < STEPS; step++) {
+                AssignorInput input = scenario.next();
+                SortedMap<String, Assignment> ours = new SimpleAssignor().assign(input);
+                scenario.apply(new TreeMap<>());
+                assertThat(balance(input, ours))
+                        .as("seed %d, step %d, %s", seed, step, input)
+                        .isEqualTo(balance(input, kafkas("simple", scenario.input())));
+                scenario.apply(ours);
+            }
+        }
+    }
+
+    /** The ids of members are random, and Kafka takes the members in the order of a hash table. */
+    @Test
+    void kafkaMayLeaveAPartitionOfAShareGroupOneMemberShort() {
+        assertThat(sizesOnKafkaAfterOneOfFourHasLeft(0, 0, 1)).containsExactly(2, 1, 1);
+        assertThat(sizesOnKafkaAfterOneOfFourHasLeft(1, 0, 0)).containsExactly(1, 1, 1);
+    }
+
+    /** Returns the sizes of the assignments of three members, which have each had the given one of two partitions. */
+    private static List<Integer> sizesOnKafkaAfterOneOfFourHasLeft(int... partitions) {
+        Uuid topicId = new Uuid(0, 1);
+        SortedMap<String, AssignorInput.Member> members = new TreeMap<>();
+        for (int partition : partitions) {
+            members.put(
+                    "member-" + members.size(),
+                    new AssignorInput.Member(
+                            null,
+                            null,
+                            new TreeSet<>(Set.of(topicId)),
+                            Assignment.of(Map.of(topicId, List.of(partition)))));
+        }
+        AssignorInput input = new AssignorInput(members, new TreeMap<>(Map.of(topicId, 2)), true, MetadataImage.EMPTY);
+        return kafkas("simple", input).values().stream()
+                .map(assignment -> assignment.of(topicId).size())
+                .toList();
+    }
+
+    /** Returns the number of members of each partition, and the sorted sizes of the assignments for the topics that are balanced together. */
+    private static List<List<Long>> balance(AssignorInput input, SortedMap<String, Assignment> assigned) {
+        Collection<Assignment> all = withAllMembers(input, assigned).values();
+        List<List<Long>> counts = new ArrayList<>();
+        input.partitionCounts().forEach((topicId, count) -> {
+            counts.add(IntStream.range(0, count)
+                    .mapToObj(partition -> all.stream()
+                            .filter(each -> each.contains(topicId, partition))
+                            .count())
+                    .toList());
+            Set<Uuid> together = input.isUniform() ? input.partitionCounts().keySet() : Set.of(topicId);
+            counts.add(all.stream()
+                    .map(each -> together.stream()
+                            .mapToLong(id -> each.of(id).size())
+                            .sum())
+                    .sorted()
+                    .toList());
+        });
+        return counts;
     }
 
     private static void compare(String name, boolean isUniform) {
@@ -72,9 +139,12 @@ class AssignorsBesideKafkaTest {
     }
 
     private static SortedMap<String, Assignment> kafkas(String name, AssignorInput input) {
-        ConsumerGroupPartitionAssignor assignor = name.equals(UniformAssignor.NAME)
-                ? new org.apache.kafka.coordinator.group.assignor.UniformAssignor()
-                : new org.apache.kafka.coordinator.group.assignor.RangeAssignor();
+        var assignor =
+                switch (name) {
+                    case UniformAssignor.NAME -> new org.apache.kafka.coordinator.group.assignor.UniformAssignor();
+                    case "simple" -> new org.apache.kafka.coordinator.group.assignor.SimpleAssignor();
+                    default -> new org.apache.kafka.coordinator.group.assignor.RangeAssignor();
+                };
         SortedMap<String, Assignment> result = new TreeMap<>();
         assignor.assign(new KafkaSpec(input), new KafkaTopics(input)).members().forEach((memberId, assignment) -> {
             SortedMap<Uuid, Collection<Integer>> partitions = new TreeMap<>();
@@ -120,6 +190,10 @@ class AssignorsBesideKafkaTest {
                         pick(new ArrayList<>(members.keySet())),
                         (id, was) -> new AssignorInput.Member(was.instanceId(), null, subscription(), was.current()));
             }
+            return input();
+        }
+
+        AssignorInput input() {
             SortedMap<Uuid, Integer> subscribed = new TreeMap<>(topics);
             subscribed.keySet().removeIf(topic -> members.values().stream()
                     .noneMatch(member -> member.topicIds().contains(topic)));
