@@ -306,10 +306,11 @@ final class BrokerRole {
      * @param then called when this broker may stop
      */
     void shutdown(Runnable then) {
+        Runnable last = shares.beginStop(then);
         if (context.values().booleanValue(BrokerConfigs.CONTROLLED_SHUTDOWN_ENABLE)) {
-            quorum.lifecycle().stop(CONTROLLED_SHUTDOWN_MS, then);
+            quorum.lifecycle().stop(CONTROLLED_SHUTDOWN_MS, last);
         } else {
-            then.run();
+            last.run();
         }
     }
 

@@ -92,6 +92,11 @@ final class ShareGroupSetup {
         return members == null ? List.of() : members.deliveries(groupId, endLocks);
     }
 
+    /** Returns what the broker has to run before it stops, which then calls {@code done}; see {@link ShareHandlers#beginStop}. */
+    Runnable beginStop(Runnable done) {
+        return members == null ? done : members.beginStop(done);
+    }
+
     void close() {
         if (members != null) {
             members.close();

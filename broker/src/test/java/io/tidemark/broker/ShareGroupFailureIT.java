@@ -54,16 +54,32 @@ class ShareGroupFailureIT extends ShareGroupFixture {
                 .allSatisfy(record -> assertThat(record.deliveryCount()).hasValue((short) 2));
     }
 
+    @Test
+    void leaderThatStopsCleanlyCountsTheDeliveriesOfItsMembers() throws Exception {
+        readFirstRecord();
+        produce(1, 4);
+        Node leader = leaderOf(TOPIC, 0);
+        try (RawClient client = new RawClient(leader.port())) {
+            client.send(RawClient.wire(ApiKey.SHARE_FETCH, 2, shareFetch()));
+            ShareFetchResponse response = (ShareFetchResponse) client.read(ApiKey.SHARE_FETCH, 2);
+            assertThat(response.responses().get(0).partitions().get(0).acquiredRecords())
+                    .isNotEmpty();
+
+            brokerOf(leader).shutdown().get(30, SECONDS);
+        }
+
+        KafkaShareConsumer<String, String> next = consumer("explicit");
+        assertThat(read(next, 4, next::acknowledge))
+                .allSatisfy(record -> assertThat(record.deliveryCount()).hasValue((short) 2));
+    }
+
     /** Members fetch ahead, so a fetch may wait when the locks are ended. The first record shows that it does. */
     @Test
     void memberThatFetchesAheadDoesNotTakeBackWhatItLoses() throws Exception {
         readFirstRecord();
         produce(1, 2);
         Node leader = leaderOf(TOPIC, 0);
-        Broker broker = cluster.nodes().stream()
-                .filter(node -> node.nodeId() == leader.id())
-                .findFirst()
-                .orElseThrow();
+        Broker broker = brokerOf(leader);
         try (RawClient client = new RawClient(leader.port())) {
             client.send(RawClient.wire(ApiKey.SHARE_FETCH, 2, shareFetch()));
             client.read(ApiKey.SHARE_FETCH, 2);
@@ -147,6 +163,13 @@ class ShareGroupFailureIT extends ShareGroupFixture {
 
     private int leader(String topic, int partition) throws Exception {
         return leaderOf(topic, partition).id();
+    }
+
+    private Broker brokerOf(Node node) {
+        return cluster.nodes().stream()
+                .filter(each -> each.nodeId() == node.id())
+                .findFirst()
+                .orElseThrow();
     }
 
     private void kill(int brokerId) {

@@ -29,11 +29,15 @@ import org.jspecify.annotations.Nullable;
  * listeners of the node's metadata, after {@link HostedPartitions}.
  */
 public final class ShareHandlers implements MetadataListener {
+    /** How long a stopping broker waits for the share coordinators, which may have stopped before it. */
+    private static final long RELEASE_TIMEOUT_MS = 1_000;
+
     private final ShareGroupConfigs configs;
     private final ShareContext with;
     private final ShareSessions sessions;
     private final SharePartitions partitions;
     private final int maxBytes;
+    private boolean hasStopped;
 
     public ShareHandlers(
             HostedPartitions partitions,
@@ -83,6 +87,28 @@ public final class ShareHandlers implements MetadataListener {
     public void onMetadataUpdate(MetadataDelta delta, MetadataImage image) {
         configs.onMetadataUpdate(delta, image);
         partitions.dropOutdated();
+    }
+
+    /**
+     * Begins a clean stop, and returns its last step, which releases the acquired records and then calls {@code done}. As in Kafka,
+     * their delivery is thus counted, unless a new leader has read the state of the share partition before.
+     */
+    public Runnable beginStop(Runnable done) {
+        partitions.beginStop();
+        return () -> {
+            Loop.Timer timeout = with.loop().scheduleTimeout(RELEASE_TIMEOUT_MS, () -> endStop(done));
+            partitions.releaseAll(() -> {
+                timeout.cancel();
+                endStop(done);
+            });
+        };
+    }
+
+    private void endStop(Runnable done) {
+        if (!hasStopped) {
+            hasStopped = true;
+            with.loop().execute(done);
+        }
     }
 
     public void close() {

@@ -27,6 +27,9 @@ final class SharePartitions {
     /** The group whose locks are about to be ended, or null. */
     private @Nullable String groupLosingLocks;
 
+    private boolean isStopping;
+    private boolean hasReleasedAll;
+
     SharePartitions(ShareContext with, ShareSessions sessions) {
         this.with = with;
         this.sessions = sessions;
@@ -51,6 +54,9 @@ final class SharePartitions {
     }
 
     private Found find(String groupId, ShareSession.Item item, boolean mayLoad) {
+        if (hasReleasedAll) {
+            return new Found(null, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+        }
         TopicImage topic = with.partitions().image().topics().topic(item.topicId());
         if (topic == null) {
             return new Found(null, ErrorCode.UNKNOWN_TOPIC_ID);
@@ -121,7 +127,7 @@ final class SharePartitions {
 
     private void release(ShareSession.Key member, Runnable done) {
         List<LedSharePartition> ofGroup = led.values().stream()
-                .filter(each -> each.key().groupId().equals(member.groupId()) && each.isCurrent())
+                .filter(each -> each.key().groupId().equals(member.groupId()) && (isStopping || each.isCurrent()))
                 .toList();
         ResponseAggregator<LedSharePartition> released = new ResponseAggregator<>(ofGroup.size(), all -> done.run());
         for (int i = 0; i < ofGroup.size(); i++) {
@@ -175,9 +181,25 @@ final class SharePartitions {
         return groupId.equals(groupLosingLocks);
     }
 
-    /** Drops the share partitions that this broker no longer leads. */
+    /** Drops the share partitions that this broker no longer leads, unless it is stopping. */
     void dropOutdated() {
-        drop(LedSharePartition::isOutdated);
+        if (!isStopping) {
+            drop(LedSharePartition::isOutdated);
+        }
+    }
+
+    /** Keeps the share partitions that this broker hands over from now on, so that it can still release their records. */
+    void beginStop() {
+        isStopping = true;
+    }
+
+    /** Releases the records of all members, and serves no share partition any more. */
+    void releaseAll(Runnable done) {
+        hasReleasedAll = true;
+        ResponseAggregator.<ShareSession.Key, ShareSession.Key>collect(
+                sessions.members(),
+                (member, released) -> release(member, () -> released.accept(member)),
+                all -> done.run());
     }
 
     private void drop(Predicate<LedSharePartition> condition) {

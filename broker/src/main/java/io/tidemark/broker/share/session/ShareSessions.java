@@ -2,6 +2,7 @@ package io.tidemark.broker.share.session;
 
 import io.tidemark.broker.protocol.ErrorCode;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,11 @@ public final class ShareSessions {
         }
         session.advance();
         return new Opened(ErrorCode.NONE, session, false, false);
+    }
+
+    /** Returns the members that have a session. */
+    public List<ShareSession.Key> members() {
+        return List.copyOf(sessions.keySet());
     }
 
     /** Returns whether a group has a session on this broker. */
