@@ -50,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  *       the failure is about offsets or replicas.
  *   <li>A failure that the call of a producer has thrown gets no cause about consumers.
  *   <li>A missing commit counts once it is due: a second after the delivery, and for a consumer that may commit on a timer also after
- *       Kafka's default interval. It is a likely cause only for an assertion that waits for the commits of that group.
+ *       Kafka's default interval. It is a likely cause only for an assertion that waits for the commits of that group. For any other
+ *       failure, the consumer must have stopped polling, or be a Spring listener that commits without a timer.
  * </ul>
  *
  * <p>An acknowledged record that was truncated during the test is shown even if it is no cause.

@@ -66,10 +66,13 @@ record MissingCommits(Facts facts, Failure failure, List<SubscribedGroup> groups
     }
 
     private boolean isDue(Delivery sent) {
-        Listener listener = failure.listeners.get(sent.clientId());
         int timerMs = Facts.isOfStreams(sent.clientId()) ? STREAMS_TIMER_MS : TIMER_MS;
-        return sent.when().msUntil(facts.account.now())
-                > WORK_MS + (listener == null || listener.commitsOnTimer() ? timerMs : 0);
+        return sent.when().msUntil(facts.account.now()) > WORK_MS + (isKnownToCommitAtOnce(sent) ? 0 : timerMs);
+    }
+
+    private boolean isKnownToCommitAtOnce(Delivery sent) {
+        Listener listener = failure.listeners.get(sent.clientId());
+        return listener != null && !listener.commitsOnTimer();
     }
 
     private Optional<Cause> causeOf(Delivery sent, long committed) {
@@ -89,7 +92,8 @@ record MissingCommits(Facts facts, Failure failure, List<SubscribedGroup> groups
 
     /**
      * A missing commit holds up a test that waits for it. Output is missing because of it only if the consumer is stuck. The failure of
-     * another library does not show what the test has waited for.
+     * another library may not show what the test has waited for, so there it also counts if the consumer is known to commit at once. Any
+     * other consumer may have a longer timer, or may never commit on purpose.
      */
     private Optional<Cause.Weight> weightOf(Delivery sent, ClientProfile client) {
         Symptom symptom = failure.symptom;
@@ -99,7 +103,9 @@ record MissingCommits(Facts facts, Failure failure, List<SubscribedGroup> groups
         if (symptom.awaitsCommit().test(sent.groupId()) && !isOfOtherTopic) {
             return Optional.of(Cause.Weight.UNUSUAL);
         }
-        boolean mayMatter = (!symptom.message().isEmpty() && symptom.topic().isEmpty()) || !client.hasFetchedAgain();
+        boolean isOfOtherLibrary =
+                !symptom.message().isEmpty() && symptom.topic().isEmpty();
+        boolean mayMatter = (isOfOtherLibrary && isKnownToCommitAtOnce(sent)) || !client.hasFetchedAgain();
         return mayMatter && !failure.isOfTest(client) ? Optional.of(Cause.Weight.HINT) : Optional.empty();
     }
 

@@ -119,12 +119,14 @@ final class MissingOutput {
         if (lost.isEmpty() || !isMissed(lost, outputs.keySet(), symptom)) {
             return Optional.empty();
         }
-        return Optional.of("Group " + group + " committed, but no output came of it: "
-                + lost.stream().limit(MOST_SHOWN).map(Input::toString).collect(Collectors.joining(", "))
-                + (lost.size() > MOST_SHOWN ? " and " + (lost.size() - MOST_SHOWN) + " more" : "")
-                + ". There is no record" + (outputs.values().stream().allMatch(Set::isEmpty) ? "" : " with such a key")
-                + " in " + String.join(" or ", outputs.keySet())
-                + ". If there should be one, look for a commit before the write, or an ignored error");
+        return Optional.of(
+                "Group " + group + " committed, but no output came of it: "
+                        + lost.stream().limit(MOST_SHOWN).map(Input::toString).collect(Collectors.joining(", "))
+                        + (lost.size() > MOST_SHOWN ? " and " + (lost.size() - MOST_SHOWN) + " more" : "")
+                        + ". There is no record"
+                        + (outputs.values().stream().allMatch(Set::isEmpty) ? "" : " with such a key")
+                        + " in " + String.join(" or ", outputs.keySet())
+                        + ". If there should be one, look for a condition that filters it, a commit before the write, or an ignored error");
     }
 
     /** An application may filter on purpose, so the failure must name the output or a record, or have counted the output. */

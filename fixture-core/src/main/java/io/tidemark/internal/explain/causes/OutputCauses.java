@@ -178,9 +178,23 @@ final class OutputCauses {
         return Silence.faultBefore(facts, application)
                 + (isStreams(input) ? "The Streams application " + input.groupId() : Words.of(application))
                 + " was sent "
-                + Words.of(records) + " from " + input.partition().topic() + ", but "
+                + Words.of(withoutDeadLetters(records)) + " from "
+                + input.partition().topic() + ", but "
                 + (count == 0 ? "there is no output in " + topic : topic + " has only " + Words.count(count, "record"))
                 + ". " + (isStreams(input) ? ofStreams(input, records, count) : ofListener(input, topic));
+    }
+
+    /** Leaves out the input that has a dead letter, unless all of it has. {@link TopicCauses} tells what has become of that. */
+    private List<ReplicaRecord> withoutDeadLetters(List<ReplicaRecord> input) {
+        Set<Object> setAside = facts.logs.values().stream()
+                .filter(log -> TopicCauses.isForDeadLetters(log.state().topic()))
+                .flatMap(log -> log.records().stream())
+                .map(Facts::contentOf)
+                .collect(Collectors.toSet());
+        List<ReplicaRecord> rest = input.stream()
+                .filter(record -> !setAside.contains(Facts.contentOf(record)))
+                .toList();
+        return rest.isEmpty() ? input : rest;
     }
 
     private String ofListener(Delivery input, String awaited) {
@@ -197,6 +211,10 @@ final class OutputCauses {
         if (!failure.connected.contains(input.clientId())) {
             return Silence.NO_CONNECTION;
         }
+        if (isCommitted(input, input.endOffset() - 1)) {
+            return "It has committed that input. Possible causes are a condition that filters it, an exception that is caught, a send() whose"
+                    + " result nobody checks, or another thread that is still busy with it";
+        }
         return hasGoneOn(input)
                 ? "It may still be busy. Other possible causes are a filter, an exception that is caught, or a send() whose result nobody checks"
                 : "It has neither committed that input nor asked for more. It may be paused or busy, its deserializer may fail, or it may have stopped polling";
@@ -207,10 +225,14 @@ final class OutputCauses {
         return facts.isSettled(input.partition(), input.fromOffset())
                 || account.positions().getOrDefault(new Account.Reader(input.clientId(), input.partition()), 0L)
                         > input.fromOffset()
-                || account.commits().stream()
-                        .anyMatch(commit -> commit.groupId().equals(input.groupId())
-                                && commit.partition().equals(input.partition())
-                                && commit.offset() > input.fromOffset());
+                || isCommitted(input, input.fromOffset());
+    }
+
+    private boolean isCommitted(Delivery input, long offset) {
+        return account.commits().stream()
+                .anyMatch(commit -> commit.groupId().equals(input.groupId())
+                        && commit.partition().equals(input.partition())
+                        && commit.offset() > offset);
     }
 
     private String ofStreams(Delivery input, List<ReplicaRecord> records, long count) {

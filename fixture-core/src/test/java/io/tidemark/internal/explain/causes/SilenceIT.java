@@ -168,7 +168,9 @@ class SilenceIT {
         Steps.read(billing, 1);
         billing.commitSync();
 
-        assertThat(firstFinding()).contains("possible causes are a filter").doesNotContain("paused");
+        assertThat(firstFinding())
+                .contains("It has committed that input. Possible causes are a condition that filters it")
+                .doesNotContain("paused");
     }
 
     private String firstFinding() {

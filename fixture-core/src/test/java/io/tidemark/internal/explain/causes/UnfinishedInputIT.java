@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -62,6 +63,11 @@ class UnfinishedInputIT {
                                 + UNCOMMITTED));
         assertThat(findingsOf(() -> assertThat(cluster.topic("bills")).hasRecords(2)))
                 .doesNotContain(UNCOMMITTED);
+        assertThat(findingsWhilePolling(billing, () -> assertThat(List.of()).hasSize(1)))
+                .as("a failure of another library that does not mention commits")
+                .doesNotContain(UNCOMMITTED);
+        assertThat(findingsWhilePolling(billing, () -> assertThat(1).as("lag").isZero()))
+                .contains(UNCOMMITTED);
 
         billing.commitSync();
         assertThat(findingsOf(() -> assertThat(cluster.group("billing")).hasCommitted("orders", 0, 2)))
@@ -112,6 +118,30 @@ class UnfinishedInputIT {
                 () -> ClusterAccount.of(cluster).positions().containsValue(2L)
                         && ClusterAccount.of(cluster).client("retrying").hasFetchedAgain());
         assertThat(findingsOf(this::expectABill)).doesNotContain("retry topic");
+    }
+
+    @Test
+    void missingOutputIsPutDownToTheInputThatHasNoDeadLetter() throws Exception {
+        cluster.createTopic("orders-dlt", topic -> topic.partitions(1));
+        Steps.send(shop, "poison");
+        Steps.send(shop, "order-1");
+        Consumer<String, String> billing = scene.subscriber("billing-1");
+        Steps.read(billing, 2);
+        scene.producer("biller")
+                .send(new ProducerRecord<>("orders-dlt", "poison"))
+                .get();
+        billing.commitSync();
+
+        assertThat(findingsOf(this::expectABill))
+                .startsWith("  [billing-1] of group billing was sent order-1 from orders, but there is no output in"
+                        + " bills. It has committed that input");
+    }
+
+    /** Returns the findings while a consumer keeps polling, as that of an application does. */
+    private String findingsWhilePolling(Consumer<String, String> consumer, ThrowingCallable assertion) {
+        CompletableFuture<String> findings = CompletableFuture.supplyAsync(() -> findingsOf(assertion));
+        Steps.pollUntil(consumer, "the findings", findings::isDone);
+        return findings.join();
     }
 
     private void expectABill() {
