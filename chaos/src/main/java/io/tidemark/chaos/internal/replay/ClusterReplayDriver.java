@@ -58,6 +58,7 @@ final class ClusterReplayDriver implements ReplayDriver {
     private Optional<Traffic> lastTraffic = Optional.empty();
     private final OwnOutcome own;
     private final OutcomeStart outcomeStart;
+    private final EarlierWork earlierWork = new EarlierWork();
     private Optional<Outcome> firstOutcome = Optional.empty();
     private long beginNanos;
     private final Deque<List<ProducerRecord<byte[], byte[]>>> portions = new ArrayDeque<>();
@@ -136,7 +137,7 @@ final class ClusterReplayDriver implements ReplayDriver {
 
     /** Returns the places that only work from before the input writes, which no fault can meet. */
     Set<Target> onlyOfEarlierWork() {
-        return firstOutcome.map(outcomeStart::onlyOfEarlierWork).orElse(Set.of());
+        return firstOutcome.map(earlierWork::onlyPlacesOf).orElse(Set.of());
     }
 
     /** Returns the outcome of the first replay, once that has ended. */
@@ -347,8 +348,8 @@ final class ClusterReplayDriver implements ReplayDriver {
         if (isUndisturbed) {
             environment.guard().onInputWithoutFault();
         }
-        if (isFirst) {
-            outcomeStart.onFirstInput(outcomes.of(now, storeChanges.changes(), firstCall, true));
+        if (isFirst || outcomeStart.hasBegunWithWork(now)) {
+            earlierWork.onInput(outcomes.of(now, storeChanges.changes(), firstCall, true));
         }
         faults.begin(now);
     }

@@ -1,11 +1,8 @@
 package io.tidemark.chaos.internal.replay;
 
-import io.tidemark.chaos.internal.engine.result.Target;
 import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.engine.traffic.Traffic;
-import io.tidemark.chaos.internal.replay.comparison.Outcome;
 import io.tidemark.chaos.internal.stores.Checkpoint;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +23,6 @@ final class OutcomeStart {
     private Optional<Boolean> countsStart = Optional.empty();
 
     private boolean restsFirst;
-    private Outcome beforeInput = Outcome.of(List.of(), List.of());
 
     OutcomeStart(Burst burst, StoreChanges tables) {
         this.burst = burst;
@@ -80,22 +76,9 @@ final class OutcomeStart {
         return calls;
     }
 
-    void onFirstInput(Outcome soFar) {
-        beforeInput = soFar;
-    }
-
-    /** Returns the places that the first replay has written only before its input. They belong to an earlier burst or call. */
-    Set<Target> onlyOfEarlierWork(Outcome first) {
-        Set<Target> places = new HashSet<>();
-        beforeInput.requests().forEach(request -> places.add(request.target()));
-        first.requests().stream()
-                .skip(beforeInput.requests().size())
-                .forEach(request -> places.remove(request.target()));
-        beforeInput.places().stream()
-                .filter(first.places()::contains)
-                .map(Target::of)
-                .forEach(places::add);
-        return places;
+    /** Returns true if the outcome of this replay already has records or requests, although it has had no input. */
+    boolean hasBegunWithWork(RunningCopy run) {
+        return countsStart.orElse(false) && hasSent(run.traffic);
     }
 
     private boolean hasFoundWork(Traffic traffic, Checkpoint restored) {
