@@ -43,7 +43,9 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>If the records have arrived and only a value differs, a cause must be able to change a value, as the old state of a Streams
  *       application can, or be about a record whose value the failure shows.
- *   <li>Harm to the records of another topic does not count if nobody reads that topic, while other input of the test is read.
+ *   <li>Harm to the records of another topic does not count if nobody reads that topic, while other input of the test is read. For
+ *       another library, this holds if the failure quotes a record elsewhere.
+ *   <li>No consumer is blamed for an empty topic while nobody reads other input that a producer of the fixture has sent in this test.
  *   <li>A logged error that names no record belongs to the last delivery before it. If several consumers have just got records, the name
  *       of its thread or a value in its text must single one out.
  *   <li>The state in which an earlier test has left a partition counts only if this test has used the topic and may lack records, or if

@@ -111,7 +111,9 @@ final class Diagnosis {
                 all.add(Kind.LACK, consumers::behind);
                 all.add(Kind.LACK, shares::unfinished);
                 all.add(Kind.LACK, shares::behind);
-                all.add(Kind.LACK, outputs::neverCame);
+                if (topics.unreadInputOfTest().isEmpty()) {
+                    all.add(Kind.LACK, outputs::neverCame);
+                }
                 all.add(Kind.LACK, new MissingCommits(facts, failure, groupStates)::find);
             }
         }

@@ -64,6 +64,9 @@ final class Links {
     /** The clients that have sent such a record as input. */
     private final Set<String> senders = new HashSet<>();
 
+    /** The topics with a record of this test that the failure of another assertion library quotes. */
+    private final Set<String> quoted = new HashSet<>();
+
     private final Map<String, Boolean> included = new HashMap<>();
 
     Links(Facts facts, Failure failure) {
@@ -80,6 +83,9 @@ final class Links {
             String topic = write.partition().topic();
             if (failure.testStart.isBefore(write.when())) {
                 writers.computeIfAbsent(topic, first -> new HashSet<>()).add(write.clientId());
+                if (checked.isEmpty() && !quoted.contains(topic) && isIdentified(write.records())) {
+                    quoted.add(topic);
+                }
                 if (!checked.isEmpty()
                         && !topic.equals(checked)
                         && facts.isOfApplication(topic)
@@ -161,9 +167,13 @@ final class Links {
         return hasHappened && concern.topics().contains(checked) ? Closeness.TOPIC : Closeness.INPUT;
     }
 
-    /** Returns true for another topic that nobody reads while other input is read. Harm to its records cannot reach the checked topic. */
+    /**
+     * Returns true for another topic that nobody reads while other input is read. Harm to its records cannot reach the checked topic,
+     * or the records that the failure quotes.
+     */
     private boolean isDeadEnd(String topic) {
-        return !checked.isEmpty()
+        return (!checked.isEmpty() || !quoted.isEmpty())
+                && !quoted.contains(topic)
                 && account.hasAllWrites()
                 && existing.contains(topic)
                 && !failure.symptom.isAbout(topic)

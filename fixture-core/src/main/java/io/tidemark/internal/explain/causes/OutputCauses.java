@@ -199,7 +199,7 @@ final class OutputCauses {
 
     private String ofListener(Delivery input, String awaited) {
         List<String> others = written.stream()
-                .filter(write -> input.when().isBefore(write.when()))
+                .filter(write -> input.when().isBefore(write.when()) && !FixtureClients.includes(write.clientId()))
                 .map(write -> write.partition().topic())
                 .filter(topic -> !topic.equals(awaited)
                         && !TopicCauses.isForDeadLetters(topic)

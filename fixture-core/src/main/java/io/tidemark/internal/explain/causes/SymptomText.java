@@ -27,6 +27,11 @@ final class SymptomText {
             "(?i)\\bexpected:? ?+(?!<?null\\b)[^\\n]{1,1000}?\\s++but(?: was:|: was| found \\[) ?+[<\"]?+(?![\\[>\"\\]]|(?:true|false|null)\\b)"
                     + "|Expecting actual:\\s++\"[^\"]");
 
+    /** The missing and the unexpected elements of a collection, as AssertJ prints them. */
+    private static final Pattern BOTH_LISTS =
+            Pattern.compile("(?s)(?:not found|find the following[^:\\n]*+):\\s++\\[(.*?)]\\s++and"
+                    + "[^:\\n]*(?:not |un)expected:\\s++\\[(.*?)]\\s*?(?:\\n(?! {2})|$)");
+
     private static final Pattern NOTHING_CAME =
             Pattern.compile("(?i)Time[d ]*out|NoSuchElementException|IndexOutOfBounds|NullPointerException"
                     + "|No records found|but (?:it )?was:?\\s*<?(?:null|false|\\[])|not (?:to be )?<?(?:null|empty)|to be true but"
@@ -75,6 +80,10 @@ final class SymptomText {
             return counts.get().expected() == 0
                     ? Kind.OTHER
                     : counts.get().actual() < counts.get().expected() ? Kind.LACK : Kind.EXCESS;
+        }
+        Matcher lists = BOTH_LISTS.matcher(message);
+        if (lists.find()) {
+            return sizeOf(lists.group(1)) == sizeOf(lists.group(2)) ? Kind.VALUE : Kind.OTHER;
         }
         boolean lacks = ELEMENTS_LACK.matcher(message).find();
         if (TOO_MANY.matcher(message).find()) {

@@ -148,15 +148,18 @@ final class TopicCauses {
     }
 
     /**
-     * Finds input that nobody reads. For an assertion on a topic, that input must have the missing record. Another failure must lack no
-     * more than the input has, and must name no topic, because the test has then read that topic without a consumer.
+     * Finds input that nobody reads. For an assertion on a topic, that input must have the missing record, or be
+     * {@linkplain #unreadInputOfTest from the test}. Another failure must lack no more than the input has,
+     * and must name no topic, because the test has then read that topic without a consumer.
      */
     Stream<Cause> withoutConsumer() {
         boolean isOfTopic = !failure.symptom.topic().isEmpty();
         boolean hasListeners = fetched.stream().anyMatch(facts::isOfApplication);
+        List<String> ofTest = unreadInputOfTest();
         List<String> unread = unread().stream()
-                .filter(topic ->
-                        isOfTopic ? failure.links().carriesRecord(topic) : !hasListeners || isAllThatLacks(topic))
+                .filter(topic -> isOfTopic
+                        ? failure.links().carriesRecord(topic) || ofTest.contains(topic)
+                        : !hasListeners || isAllThatLacks(topic))
                 .toList();
         if (unread.isEmpty()
                 || failure.symptom.isOfProducer()
@@ -169,6 +172,19 @@ final class TopicCauses {
                         "No consumer has asked for the records in " + Words.listed(unread.stream())
                                 + ". If one should, perhaps it was not started, has other bootstrap.servers, or was polled too briefly: poll in a loop")
                 .inTopics(unread));
+    }
+
+    /** Returns the topics that the test has written with a producer of the fixture and that nobody reads, if the checked one is empty. */
+    List<String> unreadInputOfTest() {
+        String checked = failure.symptom.topic();
+        if (checked.isEmpty() || filled.contains(checked)) {
+            return List.of();
+        }
+        Set<String> input = account.writes().stream()
+                .filter(write -> FixtureClients.includes(write.clientId()) && failure.testStart.isBefore(write.when()))
+                .map(write -> write.partition().topic())
+                .collect(Collectors.toSet());
+        return unread().stream().filter(input::contains).toList();
     }
 
     private boolean mayLack(List<String> unread) {

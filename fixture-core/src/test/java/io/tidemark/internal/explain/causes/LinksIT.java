@@ -11,6 +11,7 @@ import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.evidence.Evidence;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -50,6 +51,25 @@ class LinksIT {
 
         assertThat(findingsWithout("9.99", "bills")).doesNotContain("MESSAGE_TOO_LARGE");
         assertThat(findingsWithout("9.99", "audit")).contains("MESSAGE_TOO_LARGE");
+        assertThat(findingsOf(catchThrowable(() -> assertThat(List.of("pen")).contains("book"))))
+                .as("a failure of another library that quotes the other input")
+                .doesNotContain("MESSAGE_TOO_LARGE");
+        assertThat(findingsOf(catchThrowable(() -> assertThat(List.of("pen")).contains("9.99"))))
+                .as("one that quotes no record")
+                .contains("MESSAGE_TOO_LARGE");
+    }
+
+    @Test
+    void inputOfTheTestThatNobodyReadsComesBeforeTheConsumerOfItsOtherInput() throws Exception {
+        Producer<String, String> test = cluster.clients().producer(String.class, String.class, Map.of());
+        test.send(new ProducerRecord<>("orders", "book")).get();
+        Steps.read(scene.subscriber("billing-1"), 1);
+        assertThat(findingsWithout("9.99", "bills")).contains("was sent book");
+
+        test.send(new ProducerRecord<>("audit", "login")).get();
+        assertThat(findingsWithout("9.99", "bills"))
+                .startsWith("  No consumer has asked for the records in audit")
+                .doesNotContain("billing-1");
     }
 
     @Test
@@ -160,6 +180,10 @@ class LinksIT {
 
     @Test
     void theRecordThatAnotherLibraryQuotesComesFirst() {
+        var auditor = scene.consumer("auditor", "group.id=auditing");
+        auditor.subscribe(List.of("audit"));
+        write("audit", "login");
+        Steps.read(auditor, 1);
         write("audit", "x".repeat(500));
         write("orders", "book");
         scene.readToEnd(scene.subscriber("billing-1", "auto.offset.reset=latest"));

@@ -75,8 +75,17 @@ class SymptomTest {
         assertThat(kindsOf(
                         () -> assertEquals(two, List.of("order-2", "order-1")),
                         () -> assertEquals(0, one.size()),
-                        () -> assertThat(one).containsExactly("order-2")))
+                        () -> assertThat(one).containsExactly("order-2", "order-3")))
                 .containsOnly(Kind.OTHER);
+    }
+
+    @Test
+    void aListWithAsManyUnexpectedElementsAsMissingOnesHasWrongValues() {
+        assertThat(kindsOf(
+                        () -> assertThat(one).containsExactly("order-2"),
+                        () -> assertThat(two).containsExactlyInAnyOrder("order-3", "order-4"),
+                        () -> assertThat(one).containsOnly("order-2")))
+                .containsOnly(Kind.VALUE);
     }
 
     @Test
