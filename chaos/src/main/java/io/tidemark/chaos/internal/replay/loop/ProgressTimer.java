@@ -59,7 +59,12 @@ final class ProgressTimer {
     void leaveOutLongGap() {
         long gapMs = time.nowMs() - lastLookMs;
         if (gapMs > LONG_GAP_MS && !wasLastGapLong) {
-            lastProgressMs = Math.min(time.nowMs(), lastProgressMs + gapMs);
+            // The earlier moments move too. Otherwise the gap would count as work, and lengthen each wait of the later
+            // replays.
+            long leftOutMs = Math.min(gapMs, silenceMs());
+            beginMs += leftOutMs;
+            caughtUpMs = Math.min(time.nowMs(), caughtUpMs + leftOutMs);
+            lastProgressMs += leftOutMs;
             lastAdvanceMs = Math.min(time.nowMs(), lastAdvanceMs + gapMs);
         }
         wasLastGapLong = gapMs > LONG_GAP_MS;
