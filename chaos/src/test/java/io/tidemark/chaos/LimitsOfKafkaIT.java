@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ShareConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -134,6 +136,24 @@ class LimitsOfKafkaIT {
 
         assertThat(orders).eventually(PATIENCE).hasLeader(1).hasHighWatermark(2);
         assertThat(orders.logStartOffset()).isZero();
+    }
+
+    @Test
+    void removedReplicaInTheElrKeepsTheOnlyReplicaFromLeadingAfterACrash() throws Exception {
+        PartitionHandle payments = cluster.partition("payments", 0);
+        admin.alterPartitionReassignments(Map.of(
+                        new TopicPartition("payments", 0), Optional.of(new NewPartitionReassignment(List.of(1)))))
+                .all()
+                .get();
+        assertThat(payments).eventually(PATIENCE).hasIsr(1);
+
+        chaos.kill(1).restart(1);
+
+        // The controller elects the leaders of both partitions at once.
+        assertThat(jobs).eventually(PATIENCE).hasLeader(1);
+        assertThat(payments).hasNoLeader();
+        chaos.leadership().electUnclean("payments", 0);
+        assertThat(payments).eventually(PATIENCE).hasLeader(1);
     }
 
     @Test

@@ -352,8 +352,8 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
     }
 
     /**
-     * Repairs what Kafka leaves to an operator. A partition without a leader gets an unclean election if its ISR and
-     * ELR are empty and no last known leader is left. A reassignment that both adds and removes a replica is cancelled.
+     * Repairs what Kafka leaves to an operator. A partition without a leader and an ISR gets an unclean election if its ELR has only
+     * removed replicas, or is empty while no last known leader is left. A reassignment that both adds and removes a replica is cancelled.
      * {@code min.insync.replicas} is lowered if it exceeds the number of replicas, which stops all writes before Kafka 3.7.
      * A follower that has stopped fetching is removed.
      */
@@ -366,8 +366,9 @@ public final class ClusterSimulation implements SimulatedNode.Listener {
             if (decided != null
                     && !decided.hasLeader()
                     && decided.isr().isEmpty()
-                    && decided.elr().isEmpty()
-                    && decided.lastKnownElr().isEmpty()) {
+                    && (decided.elr().isEmpty()
+                            ? decided.lastKnownElr().isEmpty()
+                            : Collections.disjoint(decided.elr(), decided.replicas()))) {
                 model.isUncleanElectionAsked = true;
                 admin.electUncleanly(model.name.topic(), model.name.partition());
             }

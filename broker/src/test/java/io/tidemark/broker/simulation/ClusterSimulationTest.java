@@ -138,8 +138,9 @@ class ClusterSimulationTest {
     }
 
     /**
-     * In these runs, a new coordinator has a producer's epoch above its high watermark, a removed replica stays in the ELR, and a disk
-     * fails while a tiered log is emptied.
+     * In these runs, a new coordinator has a producer's epoch above its high watermark, a removed replica stays in the ELR, a disk
+     * fails while a tiered log is emptied, removed replicas in the ELR keep the only replica from leading again, and a restarted follower
+     * compacts a transaction whose marker is not committed.
      */
     @Tag("long")
     @ParameterizedTest
@@ -147,7 +148,9 @@ class ClusterSimulationTest {
             strings = {
                 "88410321+COMPACTION",
                 "88410488+COMPACTION",
-                "88410890+COMPACTION+DELETION+DIRECTORIES+SLOW_DISK+TIERING"
+                "88410890+COMPACTION+DELETION+DIRECTORIES+SLOW_DISK+TIERING",
+                "93100105+COMPACTION+SLOW_DISK",
+                "93100205+COMPACTION+COMPRESSION"
             })
     void rareStatesAreSound(String run) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();

@@ -34,7 +34,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A follower that is away for longer than {@code delete.retention.ms} may miss a tombstone or a marker: Kafka's
  * {@code Cleaner.shouldRetainRecord} and {@code Cleaner.cleanInto} ask only the delete horizon, and no follower. That
- * counts as a loss.
+ * counts as a loss. A replica that {@linkplain ClusterOracle#mayTakeMarkerForCommitted takes a marker for committed} compacts past the
+ * last stable offset, as in Kafka, so what it lacks is not judged while a transaction is open.
  */
 final class CompactionOracle {
     private final World world;
@@ -50,6 +51,8 @@ final class CompactionOracle {
     /** The last time of the broker's clock at which it was not compacting this log. */
     private long idleMs;
 
+    private boolean mayMistakeStableOffset;
+
     CompactionOracle(World world, SimulatedNode node, PartitionModel model) {
         this.world = world;
         this.node = node;
@@ -59,6 +62,8 @@ final class CompactionOracle {
 
     void look(HostedPartition replica) throws IOException {
         PartitionLog log = replica.log();
+        mayMistakeStableOffset = committed.lastStableOffset() < committed.endOffset()
+                && model.seenOn(node.id()).producers.mayComeFromSnapshot(replica.highWatermark());
         StoredLog before = stored;
         if (before == null || before.log != log) {
             stored = new StoredLog(log, model::records);
@@ -167,6 +172,10 @@ final class CompactionOracle {
         if (model.superseded.get(offset)) {
             return;
         }
+        if (mayMistakeStableOffset && offset < committed.endOffset()) {
+            model.compacted.set(offset);
+            return;
+        }
         if (offset >= committed.lastStableOffset()) {
             throw violation(
                     "INV-93",
@@ -245,7 +254,7 @@ final class CompactionOracle {
         boolean hasExpired = old.hasDeleteHorizon()
                 && old.baseTimestamp() <= node.machine().clock().wallTimeMs()
                 && (removed.isTombstone() || old.isControl());
-        if (removed.isAborted || hasExpired) {
+        if (removed.isAborted || hasExpired || mayMistakeStableOffset) {
             return;
         }
         int successor = committed.successor(removed);
