@@ -167,7 +167,8 @@ final class TopicCauses {
                 || facts.clients().anyMatch(client -> client.id().startsWith("connector-producer-"))) {
             return Stream.empty();
         }
-        return Stream.of(Cause.hint(
+        return Stream.of(new Cause(
+                        hasListeners && !ofTest.isEmpty() ? Cause.Weight.UNUSUAL : Cause.Weight.HINT,
                         account.now(),
                         "No consumer has asked for the records in " + Words.listed(unread.stream())
                                 + ". If one should, perhaps it was not started, has other bootstrap.servers, or was polled too briefly: poll in a loop")

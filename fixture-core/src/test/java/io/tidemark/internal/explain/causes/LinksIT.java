@@ -63,13 +63,15 @@ class LinksIT {
     void inputOfTheTestThatNobodyReadsComesBeforeTheConsumerOfItsOtherInput() throws Exception {
         Producer<String, String> test = cluster.clients().producer(String.class, String.class, Map.of());
         test.send(new ProducerRecord<>("orders", "book")).get();
-        Steps.read(scene.subscriber("billing-1"), 1);
+        var billing = scene.subscriber("billing-1");
+        Steps.read(billing, 1);
+        billing.commitSync();
         assertThat(findingsWithout("9.99", "bills")).contains("was sent book");
 
         test.send(new ProducerRecord<>("audit", "login")).get();
         assertThat(findingsWithout("9.99", "bills"))
                 .startsWith("  No consumer has asked for the records in audit")
-                .doesNotContain("billing-1");
+                .doesNotContain("billing");
     }
 
     @Test
