@@ -137,20 +137,22 @@ class ClusterSimulationTest {
         assertThat(outcome.hasLost()).isTrue();
     }
 
-    /**
-     * In these runs, a new coordinator has a producer's epoch above its high watermark, a removed replica stays in the ELR, a disk
-     * fails while a tiered log is emptied, removed replicas in the ELR keep the only replica from leading again, and a restarted follower
-     * compacts a transaction whose marker is not committed.
-     */
     @Tag("long")
     @ParameterizedTest
     @ValueSource(
             strings = {
+                // A new coordinator has a producer's epoch above its high watermark.
                 "88410321+COMPACTION",
+                // A removed replica stays in the ELR.
                 "88410488+COMPACTION",
+                // A disk fails while a tiered log is emptied.
                 "88410890+COMPACTION+DELETION+DIRECTORIES+SLOW_DISK+TIERING",
+                // Removed replicas in the ELR keep the only replica from leading again.
                 "93100105+COMPACTION+SLOW_DISK",
-                "93100205+COMPACTION+COMPRESSION"
+                // A restarted follower compacts a transaction whose marker is not committed.
+                "93100205+COMPACTION+COMPRESSION",
+                // A follower keeps records that diverge below the log start offset of its leader.
+                "93100597+COMPACTION+DELETION+SLOW_DISK"
             })
     void rareStatesAreSound(String run) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();

@@ -263,9 +263,10 @@ final class ReplicaOracle {
             int offset = (int) from + i;
             if (offset < model.committed.size()) {
                 boolean differs = !model.committed.get(offset).equals(values.get(i));
-                if (differs && model.misdated.get(offset)) {
+                if (differs && (model.misdated.get(offset) || (!isLeading && model.isDeleted(offset)))) {
                     // A leader that has copied a compacted log reports the end of an epoch too late, because a follower
-                    // starts an epoch at the first batch that it gets of it (Kafka's UnifiedLog.append).
+                    // starts an epoch at the first batch that it gets of it (Kafka's UnifiedLog.append). So does one
+                    // that has deleted the start of the next epoch (Kafka's LeaderEpochFileCache.endOffsetFor).
                     excusedCount++;
                     model.isForked = true;
                     return;
