@@ -56,9 +56,21 @@ final class Acquisition {
         return isCut || count >= partSize || (count >= limit.maxRecords() && offset > wholeLastOffset);
     }
 
-    /** Counts aborted records towards the limit. Kafka acquires them with the others, and then leaves them out. */
-    void skip(long records) {
-        count += records;
+    /**
+     * Archives the available records of an aborted batch, and counts them towards the limit. Kafka acquires them with the others, and
+     * then leaves them out, so those beyond a strict limit stay available.
+     */
+    void skip(long firstOffset, long lastOffset) {
+        for (Range range : deliveries.within(firstOffset, lastOffset)) {
+            if (range.delivery().isAvailable()) {
+                long size = limit.isStrict() ? Math.min(range.size(), limit.maxRecords() - count) : range.size();
+                deliveries.set(
+                        range.firstOffset(),
+                        range.firstOffset() + size - 1,
+                        Delivery.of(RecordState.ARCHIVED, range.delivery().count()));
+                count += size;
+            }
+        }
     }
 
     /** Acquires available records that were in flight before. */

@@ -142,7 +142,10 @@ public final class SharePartition {
             if (batch.isAborted()) {
                 // As in Kafka, the start offset passes these records only after the next stored change.
                 // If they take all record locks, there is none, and the group stops.
-                acquisition.skip(archive(first, batch.lastOffset()));
+                deliveries.set(endOffset, first - 1, Delivery.of(RecordState.ARCHIVED, (short) 0));
+                deliveries.set(Math.max(first, endOffset), batch.lastOffset(), Delivery.NEW);
+                endOffset = Math.max(endOffset, batch.lastOffset() + 1);
+                acquisition.skip(first, batch.lastOffset());
                 continue;
             }
             acquisition.acquireAgain(first, Math.min(batch.lastOffset(), endOffset - 1));
@@ -165,20 +168,6 @@ public final class SharePartition {
                         Delivery.of(RecordState.ARCHIVED, range.delivery().count()));
             }
         }
-    }
-
-    /** Archives aborted records. Returns how many of them were available, or not in flight before. */
-    private long archive(long firstOffset, long lastOffset) {
-        long added = Math.max(0, lastOffset + 1 - Math.max(firstOffset, endOffset));
-        for (Range range : deliveries.within(firstOffset, lastOffset)) {
-            added += range.delivery().isAvailable() ? range.size() : 0;
-        }
-        archiveMissing(firstOffset, lastOffset + 1);
-        if (lastOffset >= endOffset) {
-            deliveries.set(endOffset, lastOffset, Delivery.of(RecordState.ARCHIVED, (short) 0));
-            endOffset = lastOffset + 1;
-        }
-        return added;
     }
 
     // ---- acknowledgement

@@ -328,6 +328,19 @@ class SharePartitionTest {
                 .containsExactly(new AcquiredRange(5, 5, (short) 1));
     }
 
+    @Test
+    void abortedRecordsBeyondAStrictLimitAreLeftToTheNextFetch() {
+        List<FetchedBatch> log =
+                List.of(new FetchedBatch(0, 1, false), new FetchedBatch(2, 4, true), new FetchedBatch(5, 9, false));
+        AcquireLimit three = new AcquireLimit(3, 3, true);
+
+        share.acquire("a", 0, log, three, SETTINGS, nowMs);
+
+        assertThat(share.fetchOffset(SETTINGS)).isEqualTo(3);
+        assertThat(share.acquire("a", 3, log.subList(1, 3), three, SETTINGS, nowMs))
+                .containsExactly(new AcquiredRange(5, 5, (short) 1));
+    }
+
     private static List<FetchedBatch> batches(int size, int count) {
         return LongStream.range(0, count)
                 .mapToObj(batch -> new FetchedBatch(batch * size, (batch + 1) * size - 1, false))
