@@ -17,7 +17,6 @@ import io.tidemark.chaos.internal.engine.topics.CommittedRecords;
 import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.replay.OriginalRecords.Sent;
 import io.tidemark.chaos.internal.replay.OriginalRun.Moment;
-import io.tidemark.chaos.internal.replay.comparison.Difference;
 import io.tidemark.chaos.internal.replay.comparison.Expectation;
 import io.tidemark.chaos.internal.replay.comparison.Guarantees;
 import io.tidemark.chaos.internal.replay.comparison.Outcome;
@@ -367,13 +366,8 @@ final class TestReplay {
 
     /** A place that only earlier work writes has a row only if it shows a difference. */
     private Guarantees guaranteesOf(ReplayHistory history, ClusterReplayDriver driver) {
-        Set<Target> ofEarlierWork = driver.onlyOfEarlierWork();
         Guarantees all = Guarantees.of(history, ignored);
-        all.findings()
-                .entrySet()
-                .removeIf(row -> ofEarlierWork.contains(row.getKey())
-                        && row.getValue().stream()
-                                .allMatch(one -> one.difference().form() == Difference.Form.UNREACHED));
+        driver.onlyOfEarlierWork().forEach(all::excuseUnreached);
         if (all.findings().isEmpty()) {
             all.addUnseen(Guarantees.APPLICATION, UnseenCauses.NO_OUTPUT, "");
         }

@@ -197,6 +197,15 @@ public record Guarantees(Map<Target, List<Finding>> findings, Set<String> relied
         add(new Difference(target, Guarantee.NOT_SEEN, Difference.Form.UNREACHED, UnseenCauses.NO_FAULT), "");
     }
 
+    /** Takes back that no fault has met a write to a place, and removes the place if it has no other finding. */
+    public void excuseUnreached(Target target) {
+        List<Finding> own = findings.getOrDefault(target, new ArrayList<>());
+        own.removeIf(one -> one.difference().form() == Difference.Form.UNREACHED);
+        if (own.isEmpty()) {
+            findings.remove(target);
+        }
+    }
+
     /** Adds something unseen that {@link Finding#onlyReports() only reports}. It takes the place of no other finding. */
     public void addDoubt(Target target, String why, String trial) {
         add(new Difference(target, Guarantee.NOT_SEEN, Difference.Form.ONLY_REPORTED, why), trial);
