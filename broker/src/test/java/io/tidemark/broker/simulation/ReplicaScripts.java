@@ -129,6 +129,48 @@ final class ReplicaScripts {
         assertThat(former.log().producers().active()).hasSize(1);
     }
 
+    /** A leader tells a follower to truncate. That response arrives only when it leads again, and the follower has committed records there. */
+    static void divergenceOfAnEarlierEpoch(World world) {
+        Stage stage = new Stage(world, 1, Map.of());
+        PartitionModel partition = stage.create(TOPIC, List.of(1, 2, 3));
+        ScriptedClient client = new ScriptedClient(stage);
+        // Broker 3 keeps its connection to this leader.
+        client.write(1, partition, 1);
+        elect(stage, partition, List.of(3, 1, 2));
+        world.runFor(World.SECOND);
+        stage.fabric.withhold(3, 1, ApiKey.FETCH);
+        stage.fabric.withhold(3, 2, ApiKey.FETCH);
+        client.write(3, partition, 1, (short) 1);
+        stage.fabric.block(1, 3, true);
+        HostedPartition follower = stage.replica(3, partition);
+
+        // Broker 1 must know that it leads before it gets the fetch.
+        int controller = stage.cluster.controllers().get(0).id();
+        stage.fabric.block(controller, 3, true);
+        elect(stage, partition, List.of(1, 2, 3));
+        stage.fabric.block(controller, 3, false);
+        world.runFor(100 * World.MS);
+        assertThat(follower.logEndOffset()).as("the end before the truncation").isEqualTo(2);
+        elect(stage, partition, List.of(2, 1, 3));
+        client.write(2, partition, 2);
+        elect(stage, partition, List.of(1, 2, 3));
+        world.runFor(100 * World.MS);
+        stage.fabric.heal();
+        client.write(1, partition, 1);
+
+        assertThat(follower.logEndOffset()).isEqualTo(4);
+    }
+
+    /** Reorders the replicas of a partition, and elects the first one. */
+    private static void elect(Stage stage, PartitionModel partition, List<Integer> replicas) {
+        stage.admin.reassign(TOPIC, 0, replicas);
+        stage.await(
+                "the replicas are " + replicas,
+                () -> partition.decided.replicas().equals(replicas));
+        stage.admin.elect(TOPIC, 0);
+        stage.awaitLeader(replicas.get(0), partition);
+    }
+
     /** After an unclean election, a follower ends at the leader's log start offset, which lies within a batch. It gives up, as in Kafka. */
     static void followerEndsWithinFirstBatch(World world) {
         Stage stage = new Stage(world, 1, Map.of());

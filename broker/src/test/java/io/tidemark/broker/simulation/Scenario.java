@@ -18,6 +18,7 @@ public enum Scenario {
     SHUTDOWN_AT_THE_HEAL(ReplicaScripts::shutdownAtTheHeal),
     DISK_FAILS_IN_TRUNCATION(ReplicaScripts::diskFailsInTruncation, Feature.DIRECTORIES),
     DIVERGENCE_BELOW_LOG_START(ReplicaScripts::divergenceBelowLogStart),
+    DIVERGENCE_OF_AN_EARLIER_EPOCH(ReplicaScripts::divergenceOfAnEarlierEpoch),
     FOLLOWER_ENDS_WITHIN_FIRST_BATCH(ReplicaScripts::followerEndsWithinFirstBatch),
     REPLICA_REMOVED_AND_ADDED(ReplicaScripts::replicaRemovedAndAdded, Feature.DIRECTORIES),
     CANCELLED_REASSIGNMENT(ReplicaScripts::cancelledReassignment),
