@@ -78,7 +78,9 @@ class CuresIT {
             case SEEK_AFTER_ABORT -> new Patient(Pair.TRANSACTIONS);
             case RESET_TO_EARLIEST -> new Patient(Pair.RESET_TO_LATEST);
             case ID_IN_CONTENT -> new Patient(Pair.OFFSET_AS_ID);
-            case SEEK_EACH_PARTITION -> new Patient(Pair.PARTIAL_SEEK);
+            case SEEK_EACH_PARTITION ->
+                new Patient(Pair.PARTIAL_SEEK)
+                        .at(KnownMiss.ALL.get(Pair.PARTIAL_SEEK).trial());
             case AWAIT_DEAD_LETTER ->
                 new Patient(Pair.DEAD_LETTER).judgedBy((cluster, database, isCured) -> Pair.DEAD_LETTER
                         .test(cluster, database)
@@ -218,10 +220,13 @@ class CuresIT {
     private static ExactlyOnceVerdict judge(Cure cure, Patient patient, boolean isCured) throws Exception {
         // One cure changes the promise, and not the application.
         boolean hasMistake = !isCured && cure != Cure.ALLOW_REPEATS;
-        int instances = cure == Cure.LONGER_TIMEOUT || cure == Cure.ALLOW_REPEATS ? 1 : Layout.USUAL.instances();
+        // The usual layout shows a known miss only by chance.
+        KnownMiss miss = KnownMiss.ALL.get(patient.pair());
+        Layout layout = miss == null ? Layout.USUAL : miss.layout();
+        int instances = cure == Cure.LONGER_TIMEOUT || cure == Cure.ALLOW_REPEATS ? 1 : layout.instances();
         try (Database database = new Database();
                 Cluster cluster = patient.pair()
-                        .start(Cluster.builder().brokers(Layout.USUAL.brokers()).seed(1), Layout.USUAL.partitions())) {
+                        .start(Cluster.builder().brokers(layout.brokers()).seed(1), layout.partitions())) {
 
             ExactlyOnce test = patient.setup()
                     .test(cluster, database, isCured)
