@@ -4,6 +4,7 @@ import io.tidemark.broker.api.ApiHandler;
 import io.tidemark.broker.api.coordinator.CoordinatorAccess;
 import io.tidemark.broker.config.BrokerConfigs;
 import io.tidemark.broker.config.ConfigValues;
+import io.tidemark.broker.metadata.ClusterImage;
 import io.tidemark.broker.metadata.MetadataDelta;
 import io.tidemark.broker.metadata.MetadataImage;
 import io.tidemark.broker.metadata.MetadataListener;
@@ -96,7 +97,10 @@ public final class ShareHandlers implements MetadataListener {
     public Runnable beginStop(Runnable done) {
         partitions.beginStop();
         return () -> {
-            Loop.Timer timeout = with.loop().scheduleTimeout(RELEASE_TIMEOUT_MS, () -> endStop(done));
+            // The last broker has no coordinator to wait for.
+            ClusterImage cluster = with.partitions().image().cluster();
+            boolean isLast = cluster.brokers().keySet().stream().noneMatch(cluster::isActive);
+            Loop.Timer timeout = with.loop().scheduleTimeout(isLast ? 0 : RELEASE_TIMEOUT_MS, () -> endStop(done));
             partitions.releaseAll(() -> {
                 timeout.cancel();
                 endStop(done);
