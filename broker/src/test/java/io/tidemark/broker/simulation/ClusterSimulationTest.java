@@ -152,7 +152,9 @@ class ClusterSimulationTest {
                 // A restarted follower compacts a transaction whose marker is not committed.
                 "93100205+COMPACTION+COMPRESSION",
                 // A follower keeps records that diverge below the log start offset of its leader.
-                "93100597+COMPACTION+DELETION+SLOW_DISK"
+                "93100597+COMPACTION+DELETION+SLOW_DISK",
+                // A follower keeps an earlier attempt of a batch that its leader has copied from a compacted log.
+                "93200818+COMPACTION"
             })
     void rareStatesAreSound(String run) {
         ClusterSimulation.Outcome outcome = new ClusterSimulation(run).run();

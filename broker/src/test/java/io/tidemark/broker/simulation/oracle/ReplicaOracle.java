@@ -262,7 +262,8 @@ final class ReplicaOracle {
         for (int i = 0; i < values.size(); i++) {
             int offset = (int) from + i;
             if (offset < model.committed.size()) {
-                boolean differs = !model.committed.get(offset).equals(values.get(i));
+                boolean differs = !model.committed.get(offset).equals(values.get(i))
+                        || (model.misdated.get(offset) && hasOtherAttempt(model, replica, offset));
                 if (differs && (model.misdated.get(offset) || (!isLeading && model.isDeleted(offset)))) {
                     // A leader that has copied a compacted log reports the end of an epoch too late, because a follower
                     // starts an epoch at the first batch that it gets of it (Kafka's UnifiedLog.append). So does one
@@ -291,6 +292,13 @@ final class ReplicaOracle {
             checkHeldBack(node, model, replica);
             keepWritten(node, model, replica);
         }
+    }
+
+    /** Returns true if the batch at a committed offset is of another epoch. It may have the same records, because they were sent again. */
+    private static boolean hasOtherAttempt(PartitionModel model, HostedPartition replica, int offset)
+            throws IOException {
+        RecordBatch batch = new RecordBatch(model.read(replica, offset, replica.logEndOffset()), 0);
+        return model.isOfOtherEpoch(offset, batch.partitionLeaderEpoch());
     }
 
     private void keepWritten(SimulatedNode node, PartitionModel model, HostedPartition leader) throws IOException {
