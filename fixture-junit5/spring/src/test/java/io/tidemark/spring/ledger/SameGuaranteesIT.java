@@ -148,19 +148,17 @@ class SameGuaranteesIT {
     @SpringBootTest(classes = Shops.LockedRelay.class)
     static class LockedRelay extends OneOrder {}
 
-    /**
-     * The application is right, but no replay lasts until its lock expires. The lock itself shows no difference, because a column that
-     * normally holds the current time may have any time.
-     */
+    /** The application is right, but no replay lasts until its lock expires. The lock itself keeps changing without input, so it is noise. */
     @Test
     @Tag("long")
     void relayBehindALockOfTenMinutesIsNotSeenAndItsRowIsNamed() throws IOException {
         List<ShopReplay> runs = assertGuarantees(
-                LockedRelay.class, PATIENCE, Map.of("outbox", NOT_SEEN, "bills", NOT_SEEN, "job_lock", EXACTLY_ONCE));
+                LockedRelay.class, PATIENCE, Map.of("outbox", NOT_SEEN, "bills", NOT_SEEN, "job_lock", NOT_SEEN));
 
         assertThat(runs)
                 .allSatisfy(
                         run -> assertThat(run.text())
+                                .contains("table job_lock NOT SEEN: it keeps changing without input")
                                 .containsPattern(
                                         "topic bills NOT SEEN: .*In table outbox, sent is FALSE .*a lock or a timer may still release it"));
     }
