@@ -90,7 +90,10 @@ public final class SimpleAssignor implements PartitionAssignor {
                         && draft.size < share + Math.min(1, rest)
                         && draft.current.contains(entry.getKey().topicId, entry.getKey().number)) {
                     entry.getValue().add(draft);
-                    rest -= ++draft.size > share ? 1 : 0;
+                    draft.size++;
+                    if (draft.size > share) {
+                        rest--;
+                    }
                 }
             }
         }

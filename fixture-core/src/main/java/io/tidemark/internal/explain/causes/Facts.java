@@ -146,6 +146,14 @@ final class Facts {
                 .map(ShareStep::asDelivery);
     }
 
+    /** Returns true if the group of a delivery has committed past an offset of its partition. */
+    boolean isCommittedPast(Delivery sent, long offset) {
+        return account.commits().stream()
+                .anyMatch(commit -> commit.groupId().equals(sent.groupId())
+                        && commit.partition().equals(sent.partition())
+                        && commit.offset() > offset);
+    }
+
     /** Returns true if a member of a share group has accepted or rejected a record. */
     boolean isSettled(TopicPartition partition, long offset) {
         return shareSteps()

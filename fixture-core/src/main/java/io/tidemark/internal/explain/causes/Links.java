@@ -64,8 +64,8 @@ final class Links {
     /** The clients that have sent such a record as input. */
     private final Set<String> senders = new HashSet<>();
 
-    /** The topics with a record of this test that the failure of another assertion library quotes. */
-    private final Set<String> quoted = new HashSet<>();
+    /** For each topic, whether the failure of another assertion library quotes a record that this test has written to it. */
+    private final Map<String, Boolean> quoted = new HashMap<>();
 
     private final Map<String, Boolean> included = new HashMap<>();
 
@@ -83,9 +83,6 @@ final class Links {
             String topic = write.partition().topic();
             if (failure.testStart.isBefore(write.when())) {
                 writers.computeIfAbsent(topic, first -> new HashSet<>()).add(write.clientId());
-                if (checked.isEmpty() && !quoted.contains(topic) && isIdentified(write.records())) {
-                    quoted.add(topic);
-                }
                 if (!checked.isEmpty()
                         && !topic.equals(checked)
                         && facts.isOfApplication(topic)
@@ -172,14 +169,20 @@ final class Links {
      * or the records that the failure quotes.
      */
     private boolean isDeadEnd(String topic) {
-        return (!checked.isEmpty() || !quoted.isEmpty())
-                && !quoted.contains(topic)
-                && account.hasAllWrites()
+        return account.hasAllWrites()
                 && existing.contains(topic)
                 && !failure.symptom.isAbout(topic)
                 && !carriers.contains(topic)
                 && !isRead(topic)
-                && used.stream().anyMatch(other -> !other.equals(checked) && isRead(other));
+                && used.stream().anyMatch(other -> !other.equals(checked) && isRead(other))
+                && (!checked.isEmpty()
+                        || (!isQuoted(topic) && writers.keySet().stream().anyMatch(this::isQuoted)));
+    }
+
+    private boolean isQuoted(String topic) {
+        return quoted.computeIfAbsent(topic, first -> account.writes().stream()
+                .filter(write -> write.partition().topic().equals(topic) && failure.testStart.isBefore(write.when()))
+                .anyMatch(write -> isIdentified(write.records())));
     }
 
     private Closeness ofClient(String id) {

@@ -211,7 +211,7 @@ final class OutputCauses {
         if (!failure.connected.contains(input.clientId())) {
             return Silence.NO_CONNECTION;
         }
-        if (isCommitted(input, input.endOffset() - 1)) {
+        if (facts.isCommittedPast(input, input.endOffset() - 1)) {
             return "It has committed that input. Possible causes are a condition that filters it, an exception that is caught, a send() whose"
                     + " result nobody checks, or another thread that is still busy with it";
         }
@@ -225,14 +225,7 @@ final class OutputCauses {
         return facts.isSettled(input.partition(), input.fromOffset())
                 || account.positions().getOrDefault(new Account.Reader(input.clientId(), input.partition()), 0L)
                         > input.fromOffset()
-                || isCommitted(input, input.fromOffset());
-    }
-
-    private boolean isCommitted(Delivery input, long offset) {
-        return account.commits().stream()
-                .anyMatch(commit -> commit.groupId().equals(input.groupId())
-                        && commit.partition().equals(input.partition())
-                        && commit.offset() > offset);
+                || facts.isCommittedPast(input, input.fromOffset());
     }
 
     private String ofStreams(Delivery input, List<ReplicaRecord> records, long count) {

@@ -56,10 +56,7 @@ final class Progress {
         Account account = facts.account;
         // A consumer that has died may still commit while it closes.
         return failure.connected.contains(sent.clientId())
-                && (account.commits().stream()
-                                .anyMatch(commit -> commit.groupId().equals(sent.groupId())
-                                        && commit.partition().equals(sent.partition())
-                                        && commit.offset() > offset)
+                && (facts.isCommittedPast(sent, offset)
                         || (account.positions().getOrDefault(new Account.Reader(sent.clientId(), sent.partition()), 0L)
                                         > offset
                                 && account.client(sent.clientId())

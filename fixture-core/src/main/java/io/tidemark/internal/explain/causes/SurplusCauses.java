@@ -75,10 +75,7 @@ final class SurplusCauses {
                                     .filter(each -> each.clientId().equals(again.clientId()))
                                     .count()
                             > 2
-                    && account.commits().stream()
-                            .noneMatch(commit -> commit.groupId().equals(again.groupId())
-                                    && commit.partition().equals(again.partition())
-                                    && commit.offset() > again.fromOffset());
+                    && !facts.isCommittedPast(again, again.fromOffset());
             Symptom.Kind kind = failure.symptom.kind();
             if (all.size() > 1
                     && (isStuck
