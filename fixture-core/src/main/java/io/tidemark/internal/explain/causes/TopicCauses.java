@@ -164,7 +164,7 @@ final class TopicCauses {
         if (unread.isEmpty()
                 || failure.symptom.isOfProducer()
                 || (!isOfTopic && !mayLack(unread))
-                || facts.clients().anyMatch(client -> client.id().startsWith("connector-producer-"))) {
+                || hasSourceConnector()) {
             return Stream.empty();
         }
         return Stream.of(new Cause(
@@ -178,7 +178,7 @@ final class TopicCauses {
     /** Returns the topics that the test has written with a producer of the fixture and that nobody reads, if the checked one is empty. */
     List<String> unreadInputOfTest() {
         String checked = failure.symptom.topic();
-        if (checked.isEmpty() || filled.contains(checked)) {
+        if (checked.isEmpty() || filled.contains(checked) || hasSourceConnector()) {
             return List.of();
         }
         Set<String> input = account.writes().stream()
@@ -186,6 +186,10 @@ final class TopicCauses {
                 .map(write -> write.partition().topic())
                 .collect(Collectors.toSet());
         return unread().stream().filter(input::contains).toList();
+    }
+
+    private boolean hasSourceConnector() {
+        return facts.clients().anyMatch(client -> client.id().startsWith("connector-producer-"));
     }
 
     private boolean mayLack(List<String> unread) {

@@ -72,6 +72,10 @@ class LinksIT {
         assertThat(findingsWithout("9.99", "bills"))
                 .startsWith("  No consumer has asked for the records in audit")
                 .doesNotContain("billing");
+
+        // Beside a connector, no topic is reported as unread, so that finding cannot take the place of the other one.
+        Steps.sendAndForget(scene.producer("connector-producer-feed-0"), new ProducerRecord<>("audit", "logout"));
+        assertThat(findingsWithout("9.99", "bills")).contains("was sent book");
     }
 
     @Test
