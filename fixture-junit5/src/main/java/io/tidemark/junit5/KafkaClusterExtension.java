@@ -212,10 +212,7 @@ final class KafkaClusterExtension extends UnsupportedTestExtension
         if (reported instanceof TestAbortedException) {
             plainScopeOf(context).onAbortedTest();
         }
-        Throwable explained = plainScopeOf(context).withCause(reported);
-        if (!TestChecks.holdsBack(context, explained)) {
-            throw explained;
-        }
+        throw TestChecks.withFacts(context, plainScopeOf(context).withCause(reported));
     }
 
     /** JUnit calls no exception handler for a dynamic test. It uses the clusters of its factory. */

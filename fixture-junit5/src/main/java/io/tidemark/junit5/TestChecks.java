@@ -87,10 +87,11 @@ public final class TestChecks {
                         .anyMatch(type -> type.getName().equals("io.tidemark.chaos.Chaos"));
     }
 
-    /** Returns true if JUnit is not to see a failure of the test method, because {@link #afterTest} decides on it. */
-    static boolean holdsBack(ExtensionContext context, Throwable failure) {
+    /** Returns a failure of the test method with the facts of its incident, if it has had one. */
+    static Throwable withFacts(ExtensionContext context, Throwable failure) {
         return context.getStore(NAMESPACE).get(TestChecks.class) instanceof MethodChecks checks
-                && checks.holdsBack(failure);
+                ? checks.withFacts(failure)
+                : failure;
     }
 
     /** Ends the habits of the test, and judges. */

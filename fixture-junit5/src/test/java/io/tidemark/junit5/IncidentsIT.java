@@ -21,7 +21,6 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
@@ -85,9 +84,17 @@ class IncidentsIT {
     }
 
     @Test
-    void failureCountsIfItComesOnlyWithTheIncidentAndComesAgain() {
-        run(Incident.REFUSED, NoRetries.class)
-                .failedAt("bills", "passes without an incident, and has failed twice with refused");
+    void failureHasItsOwnErrorAndTheFactsOfTheIncident() {
+        InnerRun run = run(Incident.REFUSED, NoRetries.class);
+
+        run.ended(0, 1, 0);
+        assertThat(run.failure())
+                .isInstanceOf(ExecutionException.class)
+                .hasMessageContaining("NotEnoughReplicasException")
+                .hasMessageFindingMatch("The incident \\[refused] began \\d+\\.\\d s after the start of the test")
+                .hasMessageFindingMatch("The clients were held up for \\d+\\.\\d s")
+                .hasMessageContainingAll("has seen no harm", "correct the test", "@Incidents({})");
+        assertThat(toldBy(run)).contains("refused FAILED");
     }
 
     static class FailsOnce extends BillingSuite {
@@ -106,19 +113,13 @@ class IncidentsIT {
     }
 
     @Test
-    void failureThatDoesNotComeAgainFailsNothing() {
-        InnerRun run = run(Incident.REFUSED, FailsOnce.class);
-
-        run.passed(1);
-        assertThat(toldBy(run)).contains("did not come again");
+    void failureCountsAlthoughARepetitionWouldPass() {
+        run(Incident.REFUSED, FailsOnce.class).failedAt("bills", "The incident [refused]");
     }
 
-    static class Broken extends BillingSuite {
-        Broken() {
-            super(Map.of());
-        }
-
+    static class AssertsAfterALoss extends AcksOne {
         @Test
+        @Override
         void bills() throws Exception {
             bill().get();
             throw new IllegalStateException("a plain bug");
@@ -126,26 +127,34 @@ class IncidentsIT {
     }
 
     @Test
-    void brokenTestFailsWithItsOwnError() {
-        InnerRun run = run(Incident.REFUSED, Broken.class);
-
-        assertThat(run.failure()).isInstanceOf(IllegalStateException.class).hasMessage("a plain bug");
-        assertThat(toldBy(run)).containsPattern("refused (SURVIVED|TIMED_OUT)");
+    void failureNamesTheHarmThatTheAuditHasSeen() {
+        assertThat(run(Incident.UNREPLICATED, AssertsAfterALoss.class).failure())
+                .isInstanceOf(IllegalStateException.class)
+                .hasMessageContainingAll("a plain bug", "The audit has seen harm", "Set acks=all")
+                .hasMessageNotContainingAny("no harm", "@Incidents");
     }
 
-    static class StartsOnce extends NoRetries {
-        @BeforeAll
-        static void listen() {
-            assertThat(isFirstRun()).as("the port is free").isTrue();
+    static class FailsAfterItsMethod extends BillingSuite {
+        FailsAfterItsMethod() {
+            super(Map.of());
+        }
+
+        @Test
+        void bills() throws Exception {
+            bill().get();
+        }
+
+        @AfterEach
+        void check() {
+            throw new IllegalStateException("a plain bug");
         }
     }
 
     @Test
-    void failedTestThatCannotBeRepeatedIsAborted() {
-        InnerRun run = run(Incident.REFUSED, StartsOnce.class);
-
-        run.ended(0, 0, 1);
-        assertThat(toldBy(run)).contains("gave no result", "the port is free");
+    void failureAfterTheTestMethodGetsTheFactsToo() {
+        assertThat(run(Incident.REFUSED, FailsAfterItsMethod.class).failure())
+                .hasMessage("a plain bug")
+                .hasStackTraceContaining("The incident [refused]");
     }
 
     static class ExpectsOneBill extends BillingSuite {
@@ -160,11 +169,12 @@ class IncidentsIT {
     }
 
     @Test
-    void repeatedRecordFailsNothing() {
+    void testThatDemandsOneCopyFailsAndNamesTheRepeatedRecord() {
         InnerRun run = run(Incident.UNANSWERED, ExpectsOneBill.class);
 
-        run.passed(1);
-        assertThat(toldBy(run)).contains("unanswered REPEATED", "only met a repeated record");
+        assertThat(run.failure())
+                .hasMessageContainingAll("but was: 1L", "order-1", "is in bills-0 twice", "has seen no harm");
+        assertThat(toldBy(run)).contains("unanswered REPEATED");
     }
 
     /** A wait by the clock would also run out on a busy machine, so these samples have time for exactly one attempt to write. */
@@ -194,18 +204,6 @@ class IncidentsIT {
         }
     }
 
-    /** Its first repetition also runs out of its wait, because it loads all classes again. */
-    static class SlowAtFirst extends Impatient {
-        private static boolean isWarm = isFirstRun();
-
-        @Test
-        void bills() throws Exception {
-            boolean isLate = isRetried(bill()) || !isWarm;
-            isWarm = true;
-            assertThat(isLate).isFalse();
-        }
-    }
-
     static class ShortTimeout extends Impatient {
         @Test
         @Timeout(3)
@@ -217,50 +215,9 @@ class IncidentsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(classes = {ShortWait.class, ShortTimeout.class, SlowAtFirst.class})
-    void waitThatRunsOutFailsNothing(Class<?> suite) {
-        InnerRun run = run(Incident.REFUSED, suite);
-
-        run.passed(1);
-        assertThat(toldBy(run)).contains("refused TIMED_OUT", "run out of its wait");
-    }
-
-    static class HasSeenAll extends Impatient {
-        @Test
-        void bills(@ClientConfig("auto.offset.reset=earliest") Consumer<String, String> own) throws Exception {
-            boolean isWrong = isRetried(bill());
-            own.subscribe(List.of("bills"));
-            while (own.poll(Duration.ofMillis(100)).isEmpty()) {}
-            assertThat(isWrong).isFalse();
-        }
-    }
-
-    @Test
-    void testWhoseConsumerHasGotTheLastRecordHasNotRunOutOfItsWait() {
-        run(Incident.REFUSED, HasSeenAll.class).failedAt("bills", "has failed twice with refused");
-    }
-
-    @KafkaCluster(brokers = 3, topics = @Topic(name = "bills", config = "min.insync.replicas=2"))
-    static class CountsBrokers extends Impatient {
-        @Test
-        void bills() throws Exception {
-            Future<?> bill = bill();
-            while (!bill.isDone()) {
-                assertThat(cluster.brokers())
-                        .filteredOn(broker -> broker.state() == NodeState.RUNNING)
-                        .as("running brokers")
-                        .hasSize(3);
-                Thread.sleep(5);
-            }
-        }
-    }
-
-    @Test
-    void testThatCountsBrokersIsNotBlamed() {
-        InnerRun run = run(Incident.UNREPLICATED, CountsBrokers.class);
-
-        run.passed(1);
-        assertThat(toldBy(run)).contains("running brokers").doesNotContain("FAILED");
+    @ValueSource(classes = {ShortWait.class, ShortTimeout.class})
+    void waitThatRunsOutFailsTheTestWithoutAClaimOfHarm(Class<?> suite) {
+        run(Incident.REFUSED, suite).failedAt("bills", "The audit has seen no harm");
     }
 
     static class WithCarelessProducers extends BillingSuite {
@@ -276,10 +233,11 @@ class IncidentsIT {
             ProducerRecord<String, String> record = new ProducerRecord<>("bills", "of the test");
             acksOne.send(record).get();
             noRetries.send(record).get();
-            List<Future<?>> during = List.of(bill(), acksOne.send(record), noRetries.send(record));
-            for (Future<?> write : during) {
-                write.get();
-            }
+            // The crash may fail these sends or lose their records, and the test does not look.
+            Future<?> bill = bill();
+            acksOne.send(record);
+            noRetries.send(record);
+            bill.get();
         }
     }
 
@@ -288,12 +246,8 @@ class IncidentsIT {
         InnerRun run = run(Incident.UNREPLICATED, WithCarelessProducers.class);
 
         run.passed(1);
-        // The crash may close the connection of a send that no broker has read. Its failure then looks like a wait that
-        // ran out.
         assertThat(toldBy(run).lines().filter(line -> line.startsWith("unreplicated ")))
-                .containsAnyOf(
-                        "unreplicated SURVIVED 0 WithCarelessProducers to bills",
-                        "unreplicated TIMED_OUT 0 WithCarelessProducers to bills")
+                .contains("unreplicated SURVIVED 0 WithCarelessProducers to bills")
                 .allMatch(cell -> cell.endsWith("WithCarelessProducers to bills"));
     }
 
@@ -438,7 +392,7 @@ class IncidentsIT {
         InnerRun run = run(Incident.RESTART, SharesItsCluster.class);
 
         run.passed(2);
-        assertThat(toldBy(run)).contains("restart SURVIVED").doesNotContain("The failure");
+        assertThat(toldBy(run)).contains("restart SURVIVED");
     }
 
     @Incidents({Incident.UNREPLICATED, Incident.REFUSED})

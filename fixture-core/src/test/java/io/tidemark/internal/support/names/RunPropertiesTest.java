@@ -32,7 +32,7 @@ class RunPropertiesTest {
                     // Entries of reports.
                     "harm|repeat|duplicate|different.answer|risk|timing|unchecked|habits.given|habit.met",
                     "own.client|recovery|unexplained|kind|subject|cure|evidence",
-                    "command|excused|incident|incident.stall.ms|incidents.wanted|late",
+                    "command|failed|incident|incident.stall.ms|incidents.wanted|late",
                     // What Tidemark passes to itself.
                     "given.(key|value).serde",
                     "manners.running|nested|node|properties|repetition|repetition.(incident|trial)|replayed|test")

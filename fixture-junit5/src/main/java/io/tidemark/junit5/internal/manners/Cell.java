@@ -18,7 +18,6 @@ public record Cell(String row, Incident incident, Result result, int records) {
         FAILED("FAILED"),
         GAVE_UP("gave up"),
         REPEATED("repeated"),
-        TIMED_OUT("timed out"),
         SURVIVED("survived"),
         NOT_HIT("not hit"),
         IMPOSSIBLE("-");
@@ -35,7 +34,7 @@ public record Cell(String row, Incident incident, Result result, int records) {
     }
 
     public boolean isHarm() {
-        return result.compareTo(Result.GAVE_UP) < 0;
+        return result.compareTo(Result.FAILED) < 0;
     }
 
     public Cell with(Result other) {

@@ -32,6 +32,7 @@ final class PlatformRun implements TestExecutionListener {
 
     private final Map<String, ListenedTest> running = new ConcurrentHashMap<>();
     private final List<String> failingHarms = new CopyOnWriteArrayList<>();
+    private final List<String> otherFailures = new CopyOnWriteArrayList<>();
     private volatile @Nullable RunReport report;
     private volatile @Nullable IllegalArgumentException invalidSetting;
     private volatile boolean hasEnded;
@@ -64,9 +65,9 @@ final class PlatformRun implements TestExecutionListener {
             if (settings.asksForChecks() || hasIncidents) {
                 RunReport current = earlier == null ? new RunReport(settings) : earlier;
                 report = current;
+                current.readOtherJvms(BuildRun.current());
                 if (hasIncidents) {
-                    current.add(new RunProgress(Set.of(), Duration.ZERO, LaterTests.classesIn(plan)));
-                    current.readOtherJvms(BuildRun.current());
+                    current.add(new RunProgress(Set.of(), Duration.ZERO, LaterTests.classesIn(plan), Set.of()));
                     System.setProperty(
                             RunProgress.KEY,
                             current.progress().plus(current.ofOtherJvms()).line());
@@ -103,6 +104,10 @@ final class PlatformRun implements TestExecutionListener {
                 TestResult result = TestResult.parse(text);
                 current.add(result.test(), result.findings());
                 result.findings().harms().forEach(harm -> failingHarms.add(result.test() + ": " + harm));
+                result.findings()
+                        .failuresAfterIncidents()
+                        .forEach(failure -> otherFailures.add(
+                                result.test() + " has failed in a repetition with an incident: " + failure));
             } else if (key.equals(RunProgress.KEY)) {
                 current.add(RunProgress.parse(text));
             } else if (key.equals(TestFindings.WANTS_INCIDENTS)) {
@@ -124,8 +129,14 @@ final class PlatformRun implements TestExecutionListener {
         RunReport current = report;
         if (listened != null && current != null) {
             String name = nameOf(test);
-            listened.end(result.getStatus() == TestExecutionResult.Status.FAILED)
-                    .forEach(harm -> failingHarms.add(name + ": " + harm));
+            boolean hasFailed = result.getStatus() == TestExecutionResult.Status.FAILED;
+            listened.end(hasFailed).forEach(harm -> failingHarms.add(name + ": " + harm));
+            if (hasFailed && listened.findings.outlastsRerun()) {
+                current.add(new RunProgress(Set.of(), Duration.ZERO, Set.of(), Set.of(test.getUniqueId())));
+            } else if (!hasFailed && current.hasFailed(test.getUniqueId())) {
+                otherFailures.add(name + " has passed in a rerun. That does not take back what its first run has shown;"
+                        + " the report has it under harm or under the tests that have failed after an incident.");
+            }
             if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
                 listened.findings.accept(Section.GAP.key(), "The test was aborted.");
             }
@@ -156,6 +167,11 @@ final class PlatformRun implements TestExecutionListener {
             ReportOutput.print(
                     "Tidemark fails the run for this harm, because the runner cannot fail the test that has shown it");
             throw TestFindings.failureOf(failingHarms);
+        }
+        if (!otherFailures.isEmpty()) {
+            String text = "Tidemark fails the run:\n  " + String.join("\n  ", otherFailures);
+            ReportOutput.print(text);
+            throw new AssertionError(text);
         }
         if (ended != null && ended.lacksHits()) {
             failWithoutHit(ended, filters, hadCluster);

@@ -16,15 +16,16 @@ import java.util.stream.Stream;
  * @param done the places that an incident has hit
  * @param spent the time that counts towards the limit of the run
  * @param classes the outermost classes of the tests that the run has had
+ * @param failed the unique ids of the tests whose failure {@linkplain TestFindings#outlastsRerun outlasts a rerun}
  */
-public record RunProgress(Set<Cell> done, Duration spent, Set<String> classes) {
+public record RunProgress(Set<Cell> done, Duration spent, Set<String> classes, Set<String> failed) {
     /** The system property with the progress before the current plan, and the key of a report entry that adds to it. */
     public static final String KEY = "io.tidemark.run-progress";
 
     static final RunProgress NONE = ofTime(Duration.ZERO);
 
     public static RunProgress ofTime(Duration spent) {
-        return new RunProgress(Set.of(), spent, Set.of());
+        return new RunProgress(Set.of(), spent, Set.of(), Set.of());
     }
 
     public static RunProgress ofEarlierPlans() {
@@ -32,7 +33,11 @@ public record RunProgress(Set<Cell> done, Duration spent, Set<String> classes) {
     }
 
     RunProgress plus(RunProgress other) {
-        return new RunProgress(union(done, other.done), spent.plus(other.spent), union(classes, other.classes));
+        return new RunProgress(
+                union(done, other.done),
+                spent.plus(other.spent),
+                union(classes, other.classes),
+                union(failed, other.failed));
     }
 
     private static <T> Set<T> union(Set<T> some, Set<T> others) {
@@ -40,7 +45,8 @@ public record RunProgress(Set<Cell> done, Duration spent, Set<String> classes) {
     }
 
     public String line() {
-        return spent + " " + wordOf(done.stream().map(Cell::text)) + " " + wordOf(classes.stream());
+        return spent + " " + wordOf(done.stream().map(Cell::text)) + " " + wordOf(classes.stream()) + " "
+                + wordOf(failed.stream());
     }
 
     static RunProgress parse(String line) {
@@ -48,7 +54,8 @@ public record RunProgress(Set<Cell> done, Duration spent, Set<String> classes) {
         return new RunProgress(
                 linesOf(words[1]).map(Cell::parse).collect(Collectors.toSet()),
                 Duration.parse(words[0]),
-                linesOf(words[2]).collect(Collectors.toSet()));
+                linesOf(words[2]).collect(Collectors.toSet()),
+                linesOf(words[3]).collect(Collectors.toSet()));
     }
 
     private static String wordOf(Stream<String> lines) {

@@ -61,12 +61,17 @@ final class RunReport {
 
     /** Returns the progress of this JVM. */
     synchronized RunProgress progress() {
-        return progress.plus(new RunProgress(incidents.hitPlaces(), Duration.ZERO, Set.of()));
+        return progress.plus(new RunProgress(incidents.hitPlaces(), Duration.ZERO, Set.of(), Set.of()));
     }
 
     /** Returns the progress of the JVMs that had ended at the last call of {@link #readOtherJvms} or {@link #publish}. */
     synchronized RunProgress ofOtherJvms() {
         return ofOtherJvms;
+    }
+
+    /** Returns true if a test has failed in this run in a way that {@linkplain TestFindings#outlastsRerun outlasts a rerun}. */
+    synchronized boolean hasFailed(String uniqueId) {
+        return progress.failed().contains(uniqueId) || ofOtherJvms.failed().contains(uniqueId);
     }
 
     synchronized void readOtherJvms(Optional<BuildRun> run) {

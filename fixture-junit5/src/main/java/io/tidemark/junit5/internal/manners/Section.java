@@ -4,11 +4,11 @@ package io.tidemark.junit5.internal.manners;
 public enum Section {
     HARM("tidemark.harm", "Harm that was seen"),
     NEAR_MISS("near miss", "Harm that a second run has caused"),
+    FAILED("tidemark.failed", "Tests that have failed after an incident"),
     REPEAT("tidemark.repeat", "Records that were written again, which at-least-once delivery allows"),
     RISK("tidemark.risk", "Risks that the traffic shows"),
     RECOVERY("tidemark.recovery", "Tests that fail after a redelivery, a rebalance or a retry"),
     TIMING("tidemark.timing", "Tests that rely on timing or offsets"),
-    EXCUSED("tidemark.excused", "Tests that have failed after an incident, for which the application is not blamed"),
     UNEXPLAINED("tidemark.unexplained", "Failed tests without a known cause"),
     OF_TEST("tidemark.own.client", "Settings of the tests' own producers, which are no risk"),
     GAP("tidemark.unchecked", "Not checked");

@@ -20,7 +20,7 @@ public final class TestFindings implements BiConsumer<String, String> {
     /** The key of a habit that a client has met. */
     static final String MET = "tidemark.habit.met";
 
-    /** The key of a {@link TestResult} that comes after the end of its test. Its harm fails the run. */
+    /** The key of a {@link TestResult} that comes after the end of its test. Its harm or failure fails the run. */
     public static final String LATE = "tidemark.late";
 
     /** The key that says that an annotation asks for incidents in a test. */
@@ -126,8 +126,24 @@ public final class TestFindings implements BiConsumer<String, String> {
 
     /** Returns the harms, which fail the test. */
     public List<String> harms() {
+        return linesOf(Section.HARM);
+    }
+
+    /** Returns the failures that the test itself has had after incidents. */
+    public List<String> failuresAfterIncidents() {
+        return linesOf(Section.FAILED);
+    }
+
+    /** Returns true if the test has shown harm, or has failed after an incident. A rerun that passes does not take that back. */
+    boolean outlastsRerun() {
         return observations().stream()
-                .filter(seen -> seen.section() == Section.HARM)
+                .map(Observation::section)
+                .anyMatch(Set.of(Section.HARM, Section.NEAR_MISS, Section.FAILED)::contains);
+    }
+
+    private List<String> linesOf(Section section) {
+        return observations().stream()
+                .filter(seen -> seen.section() == section)
                 .map(Observation::inOneLine)
                 .toList();
     }

@@ -13,13 +13,13 @@ import java.util.Optional;
  * @param struck the place at which an incident has begun, or whose commit was awaited in vain
  * @param found its cells and observations
  * @param silence those of consumers that have not come back. They count only if the consumers poll on in a run without an incident
- * @param excuse why a failure of the test says nothing against the application; empty if nothing does
+ * @param facts the {@link IncidentFacts} for a failure of the test; empty if no incident has begun
  */
-record Attempt(Optional<Cell> struck, TestFindings found, TestFindings silence, String excuse) {
+record Attempt(Optional<Cell> struck, TestFindings found, TestFindings silence, String facts) {
     private static final String STRUCK = "attempt.struck";
     private static final String FOUND = "attempt.found";
     private static final String SILENCE = "attempt.silence";
-    private static final String EXCUSE = "attempt.excuse";
+    private static final String FACTS = "attempt.facts";
 
     static Attempt none() {
         return new Attempt(Optional.empty(), new TestFindings(), new TestFindings(), "");
@@ -29,8 +29,8 @@ record Attempt(Optional<Cell> struck, TestFindings found, TestFindings silence, 
     Map<String, String> entries() {
         Map<String, String> entries = new HashMap<>(
                 Map.of(FOUND, new TestResult(FOUND, found).line(), SILENCE, new TestResult(SILENCE, silence).line()));
-        if (!excuse.isEmpty()) {
-            entries.put(EXCUSE, excuse);
+        if (!facts.isEmpty()) {
+            entries.put(FACTS, facts);
         }
         struck.ifPresent(cell -> entries.put(STRUCK, cell.text()));
         return entries;
@@ -41,6 +41,6 @@ record Attempt(Optional<Cell> struck, TestFindings found, TestFindings silence, 
                 Optional.ofNullable(entries.get(STRUCK)).map(Cell::parse),
                 TestResult.parse(entries.getOrDefault(FOUND, "")).findings(),
                 TestResult.parse(entries.getOrDefault(SILENCE, "")).findings(),
-                entries.getOrDefault(EXCUSE, ""));
+                entries.getOrDefault(FACTS, ""));
     }
 }

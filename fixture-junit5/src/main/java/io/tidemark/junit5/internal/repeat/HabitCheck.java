@@ -42,6 +42,7 @@ final class HabitCheck {
     private String lastProblem = "";
     private Duration spent = Duration.ZERO;
     private @Nullable FailureWithHabits failure;
+    private volatile @Nullable UnsupportedByBackendException refusal;
 
     private record Begun(Cluster cluster, JudgedHabits habits) {}
 
@@ -55,11 +56,15 @@ final class HabitCheck {
     synchronized void begin(Cluster cluster) {
         if (!habits.isEmpty()) {
             repetitions.test().publishReportEntry(TestFindings.GIVEN, HabitSearch.names(habits));
-            begun.add(new Begun(cluster, JudgedHabits.on(cluster, habits)));
+            try {
+                begun.add(new Begun(cluster, JudgedHabits.on(cluster, habits)));
+            } catch (UnsupportedByBackendException e) {
+                refusal = e;
+            }
         }
     }
 
-    /** Runs the test method. */
+    /** Runs the test method. A backend without habits is refused only afterwards, because that may skip the test and must not hide its failure. */
     void around(TestRun.Body method) throws Throwable {
         try {
             method.run();
@@ -67,6 +72,10 @@ final class HabitCheck {
             throw e;
         } catch (Exception | AssertionError e) {
             throw onFailure(e);
+        }
+        UnsupportedByBackendException refused = refusal;
+        if (refused != null) {
+            throw refused;
         }
     }
 

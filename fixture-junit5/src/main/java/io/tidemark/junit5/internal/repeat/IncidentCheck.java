@@ -5,6 +5,7 @@ import io.tidemark.ClusterAccount;
 import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.internal.support.names.RunProperties;
 import io.tidemark.junit5.internal.manners.TestFindings;
+import io.tidemark.junit5.internal.report.FailureEvidence;
 import io.tidemark.settings.Incident;
 import io.tidemark.spi.TestRun;
 import java.time.Duration;
@@ -13,16 +14,17 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.opentest4j.TestAbortedException;
 
-/** Lets one test carry an incident while its method runs, and fails it for the harm. */
+/** Lets one test carry an incident while its method runs. It fails the test for harm, and adds the facts to a failure of the test itself. */
 final class IncidentCheck {
+    private static final String OF_OTHER_TEST =
+            "Another test has had an incident on this cluster, and may have left repeated records or moved leaders."
+                    + " If this test needs a calm cluster, spare the tests of that cluster with @Incidents({}).";
+
     private final Repetitions repetitions;
     private final Set<Incident> incidents;
     private final Optional<String> order;
@@ -32,12 +34,14 @@ final class IncidentCheck {
     private final List<IncidentOffer> offers = new ArrayList<>();
     private final List<Attempt> attempts = new ArrayList<>();
     private Duration took = Duration.ZERO;
-    private OptionalLong failedNanos = OptionalLong.empty();
+    private volatile boolean hasFailed;
 
-    /** What the test method has thrown, and the same with the cause that the fixture has added to its message. */
-    private @Nullable Throwable thrown;
+    /** The first words of what the test method has thrown, without what Tidemark adds. */
+    private String ownFailure = "";
 
-    private @Nullable Throwable heldFailure;
+    private boolean isAudited;
+    private boolean followsIncident;
+    private boolean hasToldFacts;
 
     IncidentCheck(Repetitions ofTest, Set<Incident> incidents) {
         ExtensionContext test = ofTest.test();
@@ -70,7 +74,8 @@ final class IncidentCheck {
                                 cluster,
                                 incidents,
                                 ordered,
-                                wanted -> !hasBegun()
+                                wanted -> !hasFailed
+                                        && !hasBegun()
                                         && (order.isEmpty()
                                                 ? run.wants(wanted)
                                                 : ordered.filter(offer ->
@@ -84,8 +89,8 @@ final class IncidentCheck {
         try {
             method.run();
         } catch (Throwable e) {
-            failedNanos = OptionalLong.of(System.nanoTime());
-            thrown = e;
+            hasFailed = true;
+            ownFailure = FailureMark.beginningOf(e);
             throw e;
         } finally {
             took = Duration.ofNanos(System.nanoTime() - startNanos);
@@ -100,25 +105,55 @@ final class IncidentCheck {
         return trials.values().stream().anyMatch(IncidentTrial::hasBegun);
     }
 
-    /** Returns true if an incident may have caused a failure of the test method. {@link #afterTest} then decides on it. */
-    boolean holdsBack(Throwable failure) {
-        if (order.isPresent()
-                || failure instanceof TestAbortedException
-                || trials.values().stream().noneMatch(IncidentTrial::isDisturbed)) {
-            return false;
+    /** Audits, and returns a failure of the test method with the facts of the incident. */
+    Throwable withFacts(Throwable failure) {
+        if (order.isPresent() || failure instanceof TestAbortedException) {
+            return failure;
         }
-        heldFailure = failure;
-        return true;
+        try {
+            afterMethod();
+        } catch (RuntimeException | AssertionError e) {
+            failure.addSuppressed(e);
+        }
+        return takeFacts()
+                .map(facts -> FailureEvidence.of(repetitions.test()).withNote(failure, facts))
+                .orElse(failure);
     }
 
-    /** Ends the incident and audits. */
+    /** Returns the facts for the first failure of the test; empty if its clusters have had no incident. */
+    private Optional<String> takeFacts() {
+        if (hasToldFacts) {
+            return Optional.empty();
+        }
+        hasToldFacts = true;
+        if (!struck().facts().isEmpty()) {
+            return Optional.of("The test has failed after an incident. "
+                    + verdict.afterIncident(struck()).inOneLine());
+        }
+        return Optional.of(OF_OTHER_TEST).filter(any -> followsIncident);
+    }
+
+    /** Returns the attempt of the cluster that has had the incident. */
+    private Attempt struck() {
+        return attempts.stream()
+                .max(Comparator.comparing((Attempt attempt) -> !attempt.facts().isEmpty())
+                        .thenComparing(attempt -> attempt.struck().isPresent()))
+                .orElseGet(Attempt::none);
+    }
+
+    /** Ends the incident and audits. A second call has no effect. */
     void afterMethod() {
+        if (isAudited) {
+            return;
+        }
+        isAudited = true;
         long auditNanos = System.nanoTime();
         Closing closing = new Closing();
         trials.forEach((cluster, trial) -> closing.run(() -> {
             try (trial) {
+                followsIncident |= trial.hasHadIncident();
                 attempts.add(trial.end(
-                        failedNanos,
+                        hasFailed,
                         order.equals(Optional.of(IncidentOffer.NO_INCIDENT)),
                         repetitions.evidenceOf(cluster)::ofSubject,
                         verdict::commandFor));
@@ -135,58 +170,41 @@ final class IncidentCheck {
         closing.rethrow("end the incident of the test");
     }
 
-    /** Repeats the test if that is needed, and fails it for harm. */
+    /** Fails the test for harm. The last test of a run is also repeated with the incidents that are left. */
     void afterTest() {
         ExtensionContext test = repetitions.test();
-        Attempt struck = attempts.stream()
-                .max(Comparator.comparing(attempt -> attempt.struck().isPresent()))
-                .orElseGet(Attempt::none);
         if (order.isPresent()) {
-            test.publishReportEntry(struck.entries());
+            test.publishReportEntry(struck().entries());
             return;
         }
         run.know(offers);
-        boolean hasHarm = attempts.stream().map(verdict::add).toList().contains(true);
-        Throwable failure = heldFailure;
-        IncidentVerdict.Meaning meaning = IncidentVerdict.Meaning.JUDGED;
-        if (failure != null && !hasHarm) {
-            Optional<IncidentOffer> again = struck.struck().map(place -> offers.stream()
-                    .filter(offer -> offer.place().equals(place))
-                    .findFirst()
-                    .orElse(new IncidentOffer(place, place.row(), false, false)));
-            meaning = verdict.judge(
-                    struck,
-                    FailureMark.of(
-                            Objects.requireNonNullElse(thrown, failure),
-                            test.getRequiredTestMethod().getDeclaringClass()),
-                    FailureMark.beginningOf(failure),
-                    again);
-        }
-        if (meaning == IncidentVerdict.Meaning.JUDGED
-                && test.getExecutionException().isEmpty()) {
+        attempts.forEach(verdict::add);
+        Throwable thrown = test.getExecutionException().orElse(null);
+        if (thrown == null) {
             // Only the last test knows that no other will carry what is untried.
             if ("0".equals(System.getProperty(RunProperties.LATER_TESTS))) {
                 run.repeat(verdict, offers);
             }
             run.offer(offers, verdict, took);
+        } else if (!(thrown instanceof TestAbortedException)) {
+            // Soft assertions and @AfterEach methods fail after the test method, when JUnit has no handler for the
+            // facts.
+            takeFacts().ifPresent(facts -> FailureEvidence.suppressNote(thrown, facts));
+            if (!struck().facts().isEmpty()) {
+                verdict.addFailure(struck(), ownFailure.isEmpty() ? FailureMark.beginningOf(thrown) : ownFailure);
+            }
         }
         TestFindings findings = verdict.takeFindings();
         findings.publishTo(test::publishReportEntry);
-        if (failure != null && meaning == IncidentVerdict.Meaning.BROKEN) {
-            if (failure instanceof RuntimeException unchecked) {
-                throw unchecked;
-            }
-            throw failure instanceof Error error ? error : new AssertionError(failure.toString(), failure);
-        }
         if (!findings.harms().isEmpty()) {
-            throw new AssertionError(
-                    "Tidemark has seen harm after an incident:\n  " + String.join("\n  ", findings.harms()), failure);
+            throw failureOf("Tidemark has seen harm after an incident", findings.harms());
         }
-        if (meaning == IncidentVerdict.Meaning.UNKNOWN) {
-            throw new TestAbortedException(
-                    "The test has failed after an incident, and could not be repeated to tell why. Run it without "
-                            + Incident.PROPERTY,
-                    failure);
+        if (thrown == null && !findings.failuresAfterIncidents().isEmpty()) {
+            throw failureOf("The test has failed in a repetition with an incident", findings.failuresAfterIncidents());
         }
+    }
+
+    private static AssertionError failureOf(String heading, List<String> lines) {
+        return new AssertionError(heading + ":\n  " + String.join("\n  ", lines));
     }
 }

@@ -72,10 +72,6 @@ final class IncidentRun implements AutoCloseable, ExtensionContext.Store.Closeab
                 && 2 * spent.toMillis() > ManagementFactory.getRuntimeMXBean().getUptime();
     }
 
-    synchronized Duration left() {
-        return left;
-    }
-
     synchronized boolean hasTime() {
         return left.toMillis() > 0;
     }
@@ -123,7 +119,7 @@ final class IncidentRun implements AutoCloseable, ExtensionContext.Store.Closeab
         test.repeatWith(offer);
     }
 
-    /** Repeats tests for all that is untried. Their results are reported already, so harm fails the run. */
+    /** Repeats tests for all that is untried. Their results are reported already, so harm or a failure fails the run. */
     @Override
     public void close() {
         List<Offered> all;

@@ -22,7 +22,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -111,9 +110,9 @@ final class IncidentTrial implements AutoCloseable {
         return incident.hasBegun();
     }
 
-    /** Returns true if this test or an earlier one has had an incident on the cluster. */
-    boolean isDisturbed() {
-        return hasBegun() || history().hasHadIncident;
+    /** Returns true if a test has ended after an incident on the cluster. */
+    boolean hasHadIncident() {
+        return history().hasHadIncident;
     }
 
     private History history() {
@@ -169,17 +168,14 @@ final class IncidentTrial implements AutoCloseable {
     /**
      * Waits for the end of the incident, and audits.
      *
-     * @param failedNanos when the test has failed
+     * @param hasFailed true if the test method has failed
      * @param isControl true to look for silent consumers although there was no incident
      * @param evidence returns the URI of the evidence for a subject
      * @param command returns the options with which a user repeats an incident
      */
     Attempt end(
-            OptionalLong failedNanos,
-            boolean isControl,
-            UnaryOperator<String> evidence,
-            Function<Incident, String> command) {
-        Optional<Cell> uncommitted = failedNanos.isEmpty() && !cluster.isClosed() ? awaitCommit() : Optional.empty();
+            boolean hasFailed, boolean isControl, UnaryOperator<String> evidence, Function<Incident, String> command) {
+        Optional<Cell> uncommitted = !hasFailed && !cluster.isClosed() ? awaitCommit() : Optional.empty();
         incident.close();
         history().hasHadIncident |= hasBegun();
         Attempt attempt = Attempt.none();
@@ -193,7 +189,7 @@ final class IncidentTrial implements AutoCloseable {
         try {
             Optional<Hit> hit = incident.result().join();
             if (hit.isPresent()) {
-                return judge(hit.get(), attempt, failedNanos, evidence, command);
+                return judge(hit.get(), attempt, evidence, command);
             }
             if (isControl) {
                 Stream.concat(audit.result().findings().stream(), EndedGroups.of(cluster, audit.start(), group -> true))
@@ -203,52 +199,46 @@ final class IncidentTrial implements AutoCloseable {
             }
             return new Attempt(uncommitted, attempt.found(), attempt.silence(), "");
         } catch (RuntimeException e) {
-            return unchecked(
-                    attempt,
-                    Optional.empty(),
-                    "The incident or its audit has ended early: " + FailureMark.beginningOf(e));
+            String reason = "The incident or its audit has ended early: " + FailureMark.beginningOf(e);
+            Observation.of(Section.GAP, reason).publish(attempt.found());
+            return new Attempt(Optional.empty(), attempt.found(), attempt.silence(), hasBegun() ? reason : "");
         }
     }
 
-    private static Attempt unchecked(Attempt attempt, Optional<Cell> struck, String reason) {
+    private Attempt unchecked(Hit hit, Attempt attempt, Optional<Cell> struck, String reason) {
         Observation.of(Section.GAP, reason).publish(attempt.found());
-        return new Attempt(struck, attempt.found(), attempt.silence(), reason);
+        return new Attempt(
+                struck, attempt.found(), attempt.silence(), IncidentFacts.of(hit, audit.start()) + " " + reason);
     }
 
     private Attempt judge(
-            Hit hit,
-            Attempt attempt,
-            OptionalLong failedNanos,
-            UnaryOperator<String> evidence,
-            Function<Incident, String> command) {
+            Hit hit, Attempt attempt, UnaryOperator<String> evidence, Function<Incident, String> command) {
         Incident kind = hit.strike().incident();
         Optional<Cell> struck = placeOf(hit.target(), kind);
         if (cluster.isClosed()) {
-            return unchecked(attempt, struck, "The test has closed its cluster before the audit.");
+            return unchecked(hit, attempt, struck, "The test has closed its cluster before the audit.");
         }
         if (hasOwnFaults()) {
             return unchecked(
+                    hit,
                     attempt,
                     struck,
                     "The test injects faults of its own, so the harm of an incident cannot be told from theirs.");
         }
         Audit.Result result = audit.result(hit.begin(), hit.end());
         result.gaps().forEach(gap -> Observation.of(Section.GAP, gap).publish(attempt.found()));
-        Optional<Excuse> excuse = failedNanos.isEmpty()
-                ? Optional.empty()
-                : Excuse.of(hit, result, ClusterAccount.at(cluster, failedNanos.getAsLong()), rows);
-        Cell.Result unharmed = excuse.equals(Optional.of(Excuse.WAIT)) ? Cell.Result.TIMED_OUT : Cell.Result.SURVIVED;
         boolean isChecked = hit.miss().isEmpty() && result.gaps().isEmpty();
         if (isChecked) {
             Stream.concat(
                             Stream.of(hit.target()),
                             targetsIn(result.account()).stream().filter(other -> hasMet(other, hit)))
                     .flatMap(target -> placeOf(target, kind).stream())
-                    .forEach(place -> attempt.found().add(place.with(unharmed)));
+                    .forEach(place -> attempt.found().add(place.with(Cell.Result.SURVIVED)));
         }
-        for (AuditFinding finding : Stream.concat(
+        List<AuditFinding> findings = Stream.concat(
                         result.findings().stream(), EndedGroups.withWorkLeft(cluster, audit.start()))
-                .toList()) {
+                .toList();
+        for (AuditFinding finding : findings) {
             TestFindings into = finding.type() == AuditFinding.Type.STUCK ? attempt.silence() : attempt.found();
             placeOf(finding.target(), kind).ifPresent(place -> {
                 String subject = rows.subjectOf(finding.target());
@@ -262,14 +252,16 @@ final class IncidentTrial implements AutoCloseable {
                         .publish(into);
             });
         }
+        long stallMs = hit.stallMs(result.account());
         if (attempt.found().cells().stream().anyMatch(Cell::isHit)) {
-            attempt.found().addStall(hit.stallMs(result.account()));
+            attempt.found().addStall(stallMs);
         }
         return new Attempt(
                 struck,
                 attempt.found(),
                 attempt.silence(),
-                excuse.map(Excuse::sentence).orElse(""));
+                IncidentFacts.of(hit, audit.start()) + " "
+                        + IncidentFacts.ofAudit(stallMs, findings, result.gaps().isEmpty(), rows));
     }
 
     private boolean hasOwnFaults() {

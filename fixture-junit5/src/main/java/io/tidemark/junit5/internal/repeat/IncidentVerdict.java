@@ -11,15 +11,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what the attempts of one test count for, and repeats the test where that is needed. Harm that the audit has seen counts at once.
- * A failure of the test itself counts only if the test passes without the incident, and fails again with it.
+ * Collects what the attempts of one test have shown, and repeats a test that has passed with further incidents. No repetition takes a
+ * failure back.
  */
 final class IncidentVerdict {
-    /** The timeout of a repetition that judges a failure. It runs also when the time of the run is over, or a broken test would not fail. */
-    private static final Duration TO_JUDGE = Duration.ofMinutes(5);
+    /** Ends a repetition that hangs. The limit of the run must not do that, because it could cut a real failure short. */
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+    private static final String REMEDIES =
+            "If the application is right, correct the test, for example a wait that is too short or a demand for a single copy."
+                    + " Or spare the test with @Incidents({}).";
 
     private static final String TIME_IS_OVER =
             "The test was not repeated with all incidents, because the time of " + IncidentRun.LIMIT + " is over.";
@@ -57,17 +62,15 @@ final class IncidentVerdict {
         return taken;
     }
 
-    /** Adds what an attempt has found. Returns true if that includes harm. */
-    boolean add(Attempt attempt) {
+    /** Adds what an attempt has found. */
+    void add(Attempt attempt) {
         run.note(attempt.struck(), attempt.found().cells());
         findings.addAll(attempt.found());
-        boolean isStuck = attempt.struck().isPresent()
+        if (attempt.struck().isPresent()
                 && !attempt.silence().cells().isEmpty()
-                && isSilentOnlyWithIncident(attempt.silence());
-        if (isStuck) {
+                && isSilentOnlyWithIncident(attempt.silence())) {
             findings.addAll(attempt.silence());
         }
-        return isStuck || !attempt.found().harms().isEmpty();
     }
 
     /** A consumer may be polled only while the test calls it, or wait in its listener for ever. */
@@ -83,144 +86,77 @@ final class IncidentVerdict {
         return silence.cells().stream().anyMatch(cell -> !always.contains(cell.row()));
     }
 
-    /** What a failure of the test means. */
-    enum Meaning {
-        /** It fails without an incident too. */
-        BROKEN,
-        /** No repetition could tell. */
-        UNKNOWN,
-        /** It has passed without an incident. If the failure counts, the findings have it as harm. */
-        JUDGED
+    /** Returns what to tell about a failure of the test after the incident of an attempt. */
+    Observation afterIncident(Attempt attempt) {
+        Stream<String> ofFinding = attempt.found().observations().stream()
+                .map(Observation::cure)
+                .filter(cure -> !cure.isEmpty())
+                .limit(1);
+        Stream<String> ofTest =
+                Stream.of(REMEDIES).filter(any -> attempt.found().harms().isEmpty());
+        return Observation.of(Section.FAILED, attempt.facts())
+                .withCure(Stream.concat(ofFinding, ofTest).collect(Collectors.joining(" ")))
+                .withCommand(attempt.struck()
+                        .map(place -> commandFor(place.incident()))
+                        .orElse(""));
     }
 
-    /**
-     * Judges a failure of the test in an attempt without harm.
-     *
-     * @param again repeats the incident of the attempt; empty if it had none, and an earlier test had one
-     */
-    Meaning judge(Attempt attempt, FailureMark mark, String failure, Optional<IncidentOffer> again) {
-        if (failsAloneAs(mark)) {
-            // The first repetition loads all classes again, which can also exceed a short wait. A broken test fails
-            // once more.
-            control = null;
-        }
-        if (control().problem().isPresent()) {
-            if (failsAloneAs(mark)) {
-                return Meaning.BROKEN;
-            }
-            gap("The test has failed after an incident (" + failure + "), and a repetition without one gave no result: "
-                    + control().problem().get());
-            return Meaning.UNKNOWN;
-        }
-        if (again.isEmpty()) {
-            excuse(
-                    "It has failed after the incident of an earlier test, and has passed on a cluster of its own.",
-                    failure,
-                    Optional.empty());
-            return Meaning.JUDGED;
-        }
-        Cell place = again.get().place();
-        if (!attempt.excuse().isEmpty()) {
-            excuse(attempt.excuse(), failure, Optional.of(place));
-            return Meaning.JUDGED;
-        }
-        Repetitions.Result second = repeat(again.get().text(), TO_JUDGE);
-        Attempt repeated = Attempt.in(second.entries());
-        if (repeated.struck().isPresent() && repeated.excuse().isEmpty() && failsAt(mark, second)) {
-            addFailure(place, failure, attempt.found());
-        } else {
-            excuse(
-                    repeated.excuse().isEmpty()
-                            ? "The failure did not come again with the same incident."
-                            : repeated.excuse(),
-                    failure,
-                    Optional.of(place));
-        }
-        return Meaning.JUDGED;
+    /** Adds that the test has failed after the incident of an attempt. */
+    void addFailure(Attempt attempt, String failure) {
+        attempt.struck().map(place -> place.with(Cell.Result.FAILED)).ifPresent(cell -> {
+            findings.add(cell);
+            run.note(Optional.empty(), List.of(cell));
+        });
+        afterIncident(attempt).about(failure).publish(findings);
     }
 
-    /** A write that was given up is the likely cause, so the failure joins its finding. */
-    private void addFailure(Cell place, String failure, TestFindings ofAttempt) {
-        Optional<Observation> givenUp = ofAttempt.observations().stream()
-                .filter(seen -> seen.section() == Section.RISK)
-                .findFirst();
-        findings.add(place.with(Cell.Result.FAILED));
-        run.note(Optional.empty(), List.of(place.with(Cell.Result.FAILED)));
-        Observation.of(
-                        Section.HARM,
-                        givenUp.map(seen -> seen.sentence() + " ").orElse("")
-                                + "The test passes without an incident, and has failed twice with " + place.incident()
-                                + " for [" + place.row() + "]: " + failure + ".")
-                .about(givenUp.map(Observation::subject).orElse(""))
-                .withCure(
-                        givenUp.map(Observation::cure)
-                                .orElse(
-                                        "Look for an error that the application does not handle, such as that of a send, a commit or a transaction."))
-                .withCommand(commandFor(place.incident()))
-                .publish(findings);
-    }
-
-    /** A test that needs earlier tests may also fail alone at the same place, but hardly with the same values. */
-    private boolean failsAloneAs(FailureMark mark) {
-        return !repetitions.isOrdered() && FailureMark.in(control().entries()).equals(Optional.of(mark));
-    }
-
-    private static boolean failsAt(FailureMark mark, Repetitions.Result result) {
-        return FailureMark.in(result.entries())
-                .filter(again -> again.place().equals(mark.place()))
-                .isPresent();
-    }
-
-    private void excuse(String reason, String failure, Optional<Cell> place) {
-        Observation.of(Section.EXCUSED, reason + " The failure: " + failure)
-                .withCommand(place.map(cell -> commandFor(cell.incident())).orElse(""))
-                .publish(findings);
-    }
-
-    /** Runs the test again with one incident. */
+    /** Runs a test that has passed again, with one incident. */
     void repeatWith(IncidentOffer offer) {
         if (control != null && control.problem().isPresent()) {
-            gap("The test could not be repeated with further incidents: "
-                    + control.problem().get());
+            notRepeatable(control.problem().get());
             return;
         }
-        Duration left = run.left();
-        if (left.toMillis() <= 0) {
+        if (!run.hasTime()) {
             gap(TIME_IS_OVER);
             return;
         }
-        Repetitions.Result result = repeat(offer.text(), left);
+        Repetitions.Result result = repeat(offer.text());
         Attempt attempt = Attempt.in(result.entries());
-        if (add(attempt) || result.problem().isEmpty()) {
+        add(attempt);
+        if (result.problem().isEmpty() || !attempt.found().harms().isEmpty()) {
             if (attempt.found().cells().stream().noneMatch(Cell::isHit)) {
                 gap("A repetition of the test has not sent the request that triggers "
                         + offer.place().incident() + " for [" + offer.place().row() + "].");
             }
-            return;
+        } else if (attempt.facts().isEmpty()) {
+            control = result;
+            notRepeatable(result.problem().get());
+        } else if (result.isAborted() || !passesAlone()) {
+            notRepeatable(result.problem().get());
+        } else {
+            addFailure(attempt, result.problem().get());
         }
-        Optional<FailureMark> mark = FailureMark.in(result.entries());
-        if (!run.hasTime()) {
-            gap(TIME_IS_OVER);
-        } else if (attempt.struck().isEmpty() || mark.isEmpty()) {
-            control = control == null && attempt.struck().isEmpty() ? result : control;
-            gap("The test could not be repeated with further incidents: "
-                    + result.problem().get());
-        } else if (!attempt.excuse().isEmpty()) {
-            excuse(attempt.excuse(), result.problem().get(), attempt.struck());
-        } else if (judge(attempt, mark.get(), result.problem().get(), Optional.of(offer)) == Meaning.BROKEN) {
-            gap("The test could not be repeated with further incidents: it fails alone with "
-                    + result.problem().get());
-        }
+    }
+
+    /** Returns false if a repetition also fails without an incident, for example because the test needs an earlier one. */
+    private boolean passesAlone() {
+        // Not an earlier result, because each repetition may leave something in static fields.
+        control = null;
+        return control().problem().isEmpty();
+    }
+
+    private void notRepeatable(String problem) {
+        gap("The test could not be repeated with further incidents: " + problem);
     }
 
     private Repetitions.Result control() {
         if (control == null) {
-            control = repeat(IncidentOffer.NO_INCIDENT, TO_JUDGE);
+            control = repeat(IncidentOffer.NO_INCIDENT);
         }
         return control;
     }
 
-    private Repetitions.Result repeat(String order, Duration timeout) {
+    private Repetitions.Result repeat(String order) {
         // Not logged: a build without a logger would seem to hang.
         ProcessConsole.println("Tidemark repeats " + name
                 + IncidentOffer.parse(order)
@@ -229,7 +165,7 @@ final class IncidentVerdict {
                         .orElse(" without an incident"));
         long startNanos = System.nanoTime();
         try {
-            return repetitions.run(IncidentOffer.PARAMETER, order, timeout);
+            return repetitions.run(IncidentOffer.PARAMETER, order, TIMEOUT);
         } finally {
             run.spend(Duration.ofNanos(System.nanoTime() - startNanos));
         }

@@ -51,9 +51,9 @@ public final class MethodChecks {
         }
     }
 
-    /** Returns true if JUnit is not to see a failure of the test method, because {@link #afterTest} decides on it. */
-    public boolean holdsBack(Throwable failure) {
-        return incident.filter(check -> check.holdsBack(failure)).isPresent();
+    /** Returns a failure of the test method with the facts of its incident, if it has had one. */
+    public Throwable withFacts(Throwable failure) {
+        return incident.map(check -> check.withFacts(failure)).orElse(failure);
     }
 
     /** Adds a cluster that the test method starts. */

@@ -2,6 +2,7 @@ package io.tidemark.junit5.internal.repeat;
 
 import io.tidemark.Cluster;
 import io.tidemark.backend.Capability;
+import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.habits.nearmiss.NearMiss;
 import io.tidemark.internal.habits.nearmiss.Risk;
@@ -57,7 +58,22 @@ final class NearMissCheck {
         } else if (repetitions.isRepetition()) {
             method.run();
         } else {
+            requireClock(clusters, method);
             watch(clusters, method);
+        }
+    }
+
+    /** Runs the method before it refuses a backend, because the refusal may skip the test and must not hide its own failure. */
+    private static void requireClock(Map<Cluster, NearMisses> clusters, TestRun.Body method) throws Throwable {
+        try {
+            clusters.forEach((cluster, consequence) -> {
+                if (consequence != NearMisses.IGNORE) {
+                    cluster.require(Capability.ADVANCE_CLOCK);
+                }
+            });
+        } catch (UnsupportedByBackendException refusal) {
+            method.run();
+            throw refusal;
         }
     }
 
@@ -79,7 +95,6 @@ final class NearMissCheck {
         try {
             clusters.forEach((cluster, consequence) -> {
                 if (consequence != NearMisses.IGNORE) {
-                    cluster.require(Capability.ADVANCE_CLOCK);
                     Stream.of(Risk.values())
                             .forEach(risk -> watches.add(
                                     new Watch(numbered.indexOf(cluster), consequence, risk.watch(cluster))));

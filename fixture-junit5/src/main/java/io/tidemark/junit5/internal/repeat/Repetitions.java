@@ -17,6 +17,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
 
 /**
  * Runs a test again, with other configuration parameters.
@@ -32,9 +33,10 @@ public record Repetitions(ExtensionContext test, Supplier<ClassLoader> classes, 
 
     /**
      * @param problem why the test has not passed; empty if it has
+     * @param isAborted true if an assumption of the test has ended it
      * @param entries what the test has published for its report
      */
-    record Result(Optional<String> problem, Map<String, String> entries) {}
+    record Result(Optional<String> problem, boolean isAborted, Map<String, String> entries) {}
 
     /** Returns true if the test may need what earlier tests of its class have done. A repetition runs without them. */
     boolean isOrdered() {
@@ -77,7 +79,7 @@ public record Repetitions(ExtensionContext test, Supplier<ClassLoader> classes, 
 
     private Result run(Map<String, String> changed) {
         if (obstacle.get().isPresent()) {
-            return new Result(obstacle.get(), Map.of());
+            return new Result(obstacle.get(), false, Map.of());
         }
         NestedInvocation.requireLauncher("Repeating a test");
         Map<String, String> parameters = new HashMap<>(changed);
@@ -94,7 +96,10 @@ public record Repetitions(ExtensionContext test, Supplier<ClassLoader> classes, 
             if (loader instanceof ClientsLoader copy) {
                 copy.endRepetition();
             }
-            return new Result(Optional.ofNullable(failure).map(FailureMark::beginningOf), entries);
+            return new Result(
+                    Optional.ofNullable(failure).map(FailureMark::beginningOf),
+                    failure instanceof TestAbortedException,
+                    entries);
         }
     }
 }

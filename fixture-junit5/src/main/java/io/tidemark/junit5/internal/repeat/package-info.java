@@ -1,5 +1,6 @@
 /**
- * Internal: checks that may repeat a test after it has ended. One finds the habit of the cluster with which a test fails,
+ * Internal: checks that may repeat a test after it has ended. No repetition changes the result of a test that has failed.
+ * One finds the habit of the cluster with which a test fails,
  * one confirms the near misses of a test that has passed, and one lets a test carry an incident.
  *
  * <p>A repetition is a nested run with new clusters. It gets its task as configuration parameters, and is never repeated

@@ -1,6 +1,7 @@
 package io.tidemark.junit5.internal.report;
 
 import java.lang.reflect.Modifier;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.opentest4j.AssertionFailedError;
 
@@ -11,7 +12,15 @@ final class FailureCopy {
     /** Returns a failure of the same class with the same stack, or the failure itself if it cannot be copied whole. */
     static Throwable withMessage(Throwable failure, String cause) {
         // Surefire cuts the message of an error after its first words, so the cause comes first.
-        String message = cause + ".\n" + (failure.getMessage() == null ? "" : failure.getMessage());
+        return replacingMessage(failure, cause + ".\n" + (failure.getMessage() == null ? "" : failure.getMessage()));
+    }
+
+    /** Returns such a failure with a note after its message. */
+    static Throwable withNote(Throwable failure, String note) {
+        return replacingMessage(failure, (failure.getMessage() == null ? "" : failure.getMessage() + "\n") + note);
+    }
+
+    private static Throwable replacingMessage(Throwable failure, String message) {
         try {
             Throwable copy = copyOf(failure, message);
             if (!message.equals(copy.getMessage())) {
@@ -38,6 +47,9 @@ final class FailureCopy {
             return failed.isExpectedDefined() && failed.isActualDefined()
                     ? new AssertionFailedError(message, failed.getExpected(), failed.getActual(), failed.getCause())
                     : new AssertionFailedError(message, failed.getCause());
+        }
+        if (type == ExecutionException.class) {
+            return new ExecutionException(message, failure.getCause());
         }
         return hasOwnFields(type) ? failure : type.getConstructor(String.class).newInstance(message);
     }

@@ -191,7 +191,7 @@ public final class FailureEvidence implements Consumer<Cluster> {
                 LOG.warn("Cannot collect the evidence of a failed test", e);
             }
             if (!state.isEmpty()) {
-                failure.addSuppressed(ClusterEvidence.of(state));
+                failure.addSuppressed(ClusterEvidence.of("The cluster when the test failed:" + state));
                 showInGradle(state);
             }
         }
@@ -233,6 +233,20 @@ public final class FailureEvidence implements Consumer<Cluster> {
         return addsCause && !isRepetition && known.isPresent()
                 ? FailureCopy.withMessage(failure, known.get())
                 : failure;
+    }
+
+    /** Returns the failure with a note after its message. If the message cannot or must not change, the note is a suppressed exception. */
+    public Throwable withNote(Throwable failure, String note) {
+        Throwable noted = addsCause ? FailureCopy.withNote(failure, note) : failure;
+        if (noted == failure) {
+            suppressNote(failure, note);
+        }
+        return noted;
+    }
+
+    /** Adds a note to a failure as a suppressed exception. */
+    public static void suppressNote(Throwable failure, String note) {
+        failure.addSuppressed(ClusterEvidence.of(note));
     }
 
     private CollectedEvidence collect(Cluster cluster, @Nullable Throwable failure) {
@@ -346,12 +360,12 @@ public final class FailureEvidence implements Consumer<Cluster> {
         private static final long serialVersionUID = 1L;
 
         /** With a narrower return type, the JVM would load this class to verify its callers, also if the test passes. */
-        static Throwable of(String state) {
-            return new ClusterEvidence(state);
+        static Throwable of(String text) {
+            return new ClusterEvidence(text);
         }
 
-        private ClusterEvidence(String state) {
-            super("The cluster when the test failed:" + state, null, false, false);
+        private ClusterEvidence(String text) {
+            super(text, null, false, false);
         }
     }
 }

@@ -40,6 +40,11 @@ public final class IncidentRuns {
         session("carried", chaos("unreplicated,unanswered,refused"), plan(TwoTests.class));
         session("late", chaos("unreplicated,refused"), plan(TwoProducers.class, OwnProducer.class));
         session("broken", Map.of(Incident.PROPERTY, "refused", LIMIT, "1"), plan(BrokenAndSlow.class));
+        session("rerun", chaos("unreplicated"), plan(Lossy.class), plan(Lossy.class));
+        session("rerun-of-failure", chaos("unanswered"), plan(DemandsOneCopy.class), plan(DemandsOneCopy.class));
+        session("repeated", chaos("refused"), plan(FailsAtSecondProducer.class));
+        session("repeated-late", chaos("refused"), plan(FailsAtSecondProducer.class, OwnProducer.class));
+        session("alone", chaos("unanswered,refused"), plan(FailsWhenRepeated.class));
         session("own", chaos("all"), plan(OwnProducer.class));
         session("unit", chaos("all"), plan(Unit.class));
         session("typo", chaos("unreplicatd"), plan(Unit.class));
@@ -58,6 +63,8 @@ public final class IncidentRuns {
         session("fork-1", chaos("refused"), plan(OneTest.class));
         session("fork-2", chaos("refused"), plan(OneTest.class));
         session("fork-3", chaos("refused"), plan(Unit.class));
+        session("fork-loss", chaos("unreplicated"), plan(Lossy.class));
+        session("fork-rerun", chaos("unreplicated"), plan(Lossy.class));
         Map<String, String> hurried = Map.of(Incident.PROPERTY, "unanswered,refused,restart", LIMIT, "1");
         session("hurried-1", hurried, plan(SlowWhenRepeated.class));
         session("hurried-2", hurried, plan(OneTest.class));
@@ -103,6 +110,14 @@ public final class IncidentRuns {
         void bills() throws Exception {
             bill().get();
         }
+
+        Producer<String, String> secondProducer(Map<String, Object> weak) {
+            Map<String, Object> settings = new HashMap<>(weak);
+            settings.put("client.id", "audit");
+            List.of("key.serializer", "value.serializer")
+                    .forEach(name -> settings.put(name, "org.apache.kafka.common.serialization.StringSerializer"));
+            return ofApplication(settings, KafkaProducer::new);
+        }
     }
 
     @TestMethodOrder(MethodOrderer.MethodName.class)
@@ -119,11 +134,56 @@ public final class IncidentRuns {
         @Override
         void bills() throws Exception {
             bill().get();
-            Map<String, Object> settings = new HashMap<>(Map.of("client.id", "audit", "acks", "1"));
-            List.of("key.serializer", "value.serializer")
-                    .forEach(name -> settings.put(name, "org.apache.kafka.common.serialization.StringSerializer"));
-            try (Producer<String, String> audit = ofApplication(settings, KafkaProducer::new)) {
+            try (Producer<String, String> audit = secondProducer(Map.of("acks", "1"))) {
                 audit.send(new ProducerRecord<>("bills", "audited")).get();
+            }
+        }
+    }
+
+    static class Lossy extends BillingSuite {
+        Lossy() {
+            super(Map.of("acks", "1"));
+        }
+
+        @Test
+        void bills() throws Exception {
+            bill().get();
+        }
+    }
+
+    static class DemandsOneCopy extends BillingSuite {
+        DemandsOneCopy() {
+            super(Map.of("enable.idempotence", false));
+        }
+
+        @Test
+        void bills() throws Exception {
+            if (bill().get().offset() > 0) {
+                throw new IllegalStateException("charged twice");
+            }
+        }
+    }
+
+    /** The correct producer takes the one incident that the test can carry. Only a repetition reaches the other one. */
+    static class FailsAtSecondProducer extends OneTest {
+        @Test
+        @Override
+        void bills() throws Exception {
+            bill().get();
+            try (Producer<String, String> audit = secondProducer(Map.of("retries", 0))) {
+                audit.send(new ProducerRecord<>("bills", "audited")).get();
+            }
+        }
+    }
+
+    /** Like a test that needs an earlier one, it cannot run alone. */
+    static class FailsWhenRepeated extends OneTest {
+        @Test
+        @Override
+        void bills() throws Exception {
+            bill().get();
+            if (!isFirstRun()) {
+                throw new IllegalStateException("no customer");
             }
         }
     }

@@ -66,6 +66,41 @@ class IncidentRunsIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"rerun", "rerun-of-failure"})
+    void rerunThatPassesFailsTheRun(String name) {
+        assertThat(part(name))
+                .containsSubsequence("bills() FAILED", "bills() SUCCESSFUL", HAS_FAILED, "has passed in a rerun");
+    }
+
+    @Test
+    void rerunInAnotherForkFailsTheRun() {
+        assertThat(part("fork-loss")).contains("bills() FAILED").doesNotContain(HAS_FAILED);
+        assertThat(part("fork-rerun")).containsSubsequence("bills() SUCCESSFUL", HAS_FAILED, "has passed in a rerun");
+    }
+
+    @Test
+    void failureInARepetitionFailsTheLastTestAndIsNoHarm() {
+        assertThat(part("repeated"))
+                .containsSubsequence(
+                        "bills() FAILED", "Tests that have failed after an incident", "NotEnoughReplicasException")
+                .doesNotContain("Harm that was seen", HAS_FAILED);
+    }
+
+    @Test
+    void failureInARepetitionAtTheEndFailsTheRun() {
+        assertThat(part("repeated-late"))
+                .containsSubsequence(
+                        "bills() SUCCESSFUL", HAS_FAILED, "NotEnoughReplicasException", "The incident [refused]");
+    }
+
+    @Test
+    void testThatCannotRunAloneIsListedAsNotChecked() {
+        assertThat(part("alone"))
+                .containsSubsequence("bills() SUCCESSFUL", "Not checked", "could not be repeated", "no customer")
+                .doesNotContain(HAS_FAILED);
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"own", "unit", "in-vain"})
     void runWithoutAHitFails(String name) {
         assertThat(part(name))

@@ -165,10 +165,9 @@ public final class JupiterHook
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
         keepEvidence(context, failure);
-        if (!(context.getStore(NAMESPACE).get(Checks.class) instanceof Checks checks
-                && checks.ofMethod.holdsBack(failure))) {
-            throw failure;
-        }
+        throw context.getStore(NAMESPACE).get(Checks.class) instanceof Checks checks
+                ? checks.ofMethod.withFacts(failure)
+                : failure;
     }
 
     private static void keepEvidence(ExtensionContext context, Throwable failure) {
