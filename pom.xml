@@ -56,7 +56,7 @@
     <release.skip>true</release.skip>
     <!-- Only jars that leave the build get their private libraries and a jar of sources, which keeps "mvn verify" quick. -->
     <relocation.phase>install</relocation.phase>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <!-- The profiles gate and night add the tests with these tags; see CONTRIBUTING.md. -->
     <excludedGroups>slow,stores,lint,long,backends</excludedGroups>
     <!-- Makes -DskipTests skip the tests of Failsafe too, which does not read that property. -->
@@ -390,8 +390,8 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Tidemark builds on JDK 17 or newer.</message>
+                  <version>[25,)</version>
+                  <message>Tidemark builds on JDK 25 or newer.</message>
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>[3.10,)</version>
