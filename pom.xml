@@ -98,8 +98,6 @@
     <re2j.version>1.9</re2j.version>
     <snappy.version>1.1.10.13</snappy.version>
     <zstd.version>1.6.0-3</zstd.version>
-    <!-- Optional too: Testcontainers brings it. -->
-    <jna.version>5.19.1</jna.version>
     <!-- The formats of the schema registry, optional too, and the serdes that it is tested with. -->
     <avro.version>1.12.2</avro.version>
     <protobuf.version>4.37.1</protobuf.version>

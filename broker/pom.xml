@@ -129,13 +129,6 @@
       <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- A rule's test breaks the rule against native code. -->
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-      <version>${jna.version}</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-code-rules</artifactId>

@@ -106,13 +106,6 @@
       <version>7.1.0</version>
       <scope>test</scope>
     </dependency>
-    <!-- Page caches are evicted by it on a Java before 22. -->
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-      <version>${jna.version}</version>
-      <scope>test</scope>
-    </dependency>
     <!-- kafka-clients needs these two for signed OAuth tokens. -->
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>

@@ -86,13 +86,6 @@
       <version>5.0.0</version>
       <scope>test</scope>
     </dependency>
-    <!-- As a user on a Java before 22 adds it for page cache control. -->
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-      <version>${jna.version}</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>

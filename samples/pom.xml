@@ -82,13 +82,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Controls the page cache on a Java before 22. -->
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-      <version>${jna.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <!-- For repeat.sh. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
@@ -392,7 +385,7 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <test>DemoIT</test>
-              <!-- Without it, Java 24 and later warn when the page cache is dropped. -->
+              <!-- Without it, Java warns when the page cache is dropped. -->
               <argLine>${argLine} --enable-native-access=ALL-UNNAMED</argLine>
             </configuration>
           </plugin>

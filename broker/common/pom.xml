@@ -25,13 +25,6 @@
       <artifactId>tidemark-libraries-broker-1</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <!-- The way to the page cache before Java 22, where the user has it. -->
-    <dependency>
-      <groupId>net.java.dev.jna</groupId>
-      <artifactId>jna</artifactId>
-      <version>${jna.version}</version>
-      <optional>true</optional>
-    </dependency>
 
     <!-- The model of the specs, for tests that fill every message at random. -->
     <dependency>

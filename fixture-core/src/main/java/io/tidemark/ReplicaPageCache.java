@@ -8,8 +8,8 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.node.Node;
 
 /**
- * Reads and changes how much of a partition's segments is in the page cache, on one broker. On 64-bit Linux, with Java 22 or
- * {@code net.java.dev.jna:jna}, that is the cache of the system. Elsewhere the node keeps account of what is cold. Thread-safe.
+ * Reads and changes how much of a partition's segments is in the page cache, on one broker. On 64-bit Linux,
+ * that is the cache of the system. Elsewhere the node keeps account of what is cold. Thread-safe.
  *
  * <pre>{@code
  * ReplicaPageCache cache = cluster.partition("orders", 0).pageCache(1);

@@ -208,8 +208,7 @@ class UnusedFeaturesTest {
     void theNumberOfClassesDoesNotGrow() {
         assertThat(classes.stream()
                         .filter(name -> name.startsWith("io.tidemark.") && !name.contains("$$Lambda"))
-                        .filter(name ->
-                                !name.matches(".*\\.(Mapping(\\$\\w+)?|TrackedMapping|\\w+MappedFile|TimestampOffset)"))
+                        .filter(name -> !name.matches(".*\\.(Mapping|TrackedMapping|\\w+MappedFile|TimestampOffset)"))
                         .count())
                 .isLessThan(1_113);
     }

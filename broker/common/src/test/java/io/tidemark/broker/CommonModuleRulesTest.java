@@ -14,8 +14,6 @@ class CommonModuleRulesTest {
                 ModuleCode.ofThisModule(),
                 Map.of(
                         GeneralRules.NO_REFLECTION,
-                        Map.of(
-                                "Mapping", "unmaps files by methods that differ between versions of Java",
-                                "ForeignCalls", "calls java.lang.foreign, which Java 17 does not have")));
+                        Map.of("LinuxCalls", "calls the C library, whose functions are method handles")));
     }
 }

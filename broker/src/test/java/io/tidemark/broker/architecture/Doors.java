@@ -137,7 +137,6 @@ final class Doors {
             "native code",
             REASON + ", and optional libraries are looked up in one place only",
             "a door; the page cache is behind Disk.pageCache()",
-            "com.sun.jna.",
             "java.lang.foreign.");
 
     /** The packages that are exempt from each ban, because they implement a door. */

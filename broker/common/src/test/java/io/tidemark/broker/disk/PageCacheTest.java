@@ -10,13 +10,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class PageCacheTest {
     private static final int SIZE_BYTES = 3_000_000;
@@ -31,20 +27,20 @@ class PageCacheTest {
     @TempDir
     Path folder;
 
-    /** Returns every way to call the C library that this Java version has. */
-    static Stream<Named<LinuxCalls>> ways() throws ReflectiveOperationException {
+    private static void assumeLinux() {
         Assumptions.assumeTrue(
                 Platform.ofThisProcess().isLinuxOf64Bits(),
                 "page cache control needs 64-bit Linux, and this is " + Platform.ofThisProcess());
-        Stream<Named<LinuxCalls>> jna = Stream.of(Named.of("JNA", new JnaCalls()));
-        return Runtime.version().feature() < 22
-                ? jna
-                : Stream.concat(jna, Stream.of(Named.of("java.lang.foreign", new ForeignCalls())));
     }
 
-    @ParameterizedTest
-    @MethodSource("ways")
-    void dropEmptiesTheCacheOfAFileAndWarmFillsItAgain(LinuxCalls calls) throws IOException {
+    private static LinuxCalls calls() {
+        assumeLinux();
+        return LinuxCalls.find(Platform.ofThisProcess());
+    }
+
+    @Test
+    void dropEmptiesTheCacheOfAFileAndWarmFillsItAgain() throws IOException {
+        LinuxCalls calls = calls();
         assumePagesCanBeDropped();
         PageCache pages = new LinuxPageCache(calls);
         try (DiskFile file = disk.open(folder.resolve("f"))) {
@@ -59,9 +55,9 @@ class PageCacheTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("ways")
-    void aReadBringsBackOnlyAPartOfWhatWasDropped(LinuxCalls calls) throws IOException {
+    @Test
+    void aReadBringsBackOnlyAPartOfWhatWasDropped() throws IOException {
+        LinuxCalls calls = calls();
         assumePagesCanBeDropped();
         PageCache pages = new LinuxPageCache(calls);
         try (DiskFile file = disk.open(folder.resolve("f"))) {
@@ -76,9 +72,9 @@ class PageCacheTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("ways")
-    void anEmptyFileHasNoPages(LinuxCalls calls) throws IOException {
+    @Test
+    void anEmptyFileHasNoPages() throws IOException {
+        LinuxCalls calls = calls();
         PageCache pages = new LinuxPageCache(calls);
         try (DiskFile file = disk.open(folder.resolve("f"))) {
             pages.drop(file);
@@ -88,9 +84,9 @@ class PageCacheTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("ways")
-    void aFailureNamesTheFileAndTheCall(LinuxCalls calls) throws IOException {
+    @Test
+    void aFailureNamesTheFileAndTheCall() throws IOException {
+        LinuxCalls calls = calls();
         Path gone = folder.resolve("f");
         try (DiskFile file = disk.open(gone)) {
             Files.delete(gone);
@@ -101,9 +97,9 @@ class PageCacheTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("ways")
-    void aBadCallFails(LinuxCalls calls) {
+    @Test
+    void aBadCallFails() {
+        LinuxCalls calls = calls();
         assertThatThrownBy(() -> calls.fadviseDontNeed(-1)).hasMessage("posix_fadvise failed with errno 9");
         assertThatThrownBy(() -> calls.mmap(-1, 0, 1)).hasMessage("mmap failed with errno 9");
         assertThatThrownBy(() -> calls.munmap(1, 1)).hasMessage("munmap failed with errno 22");
@@ -112,9 +108,9 @@ class PageCacheTest {
         assertThatThrownBy(() -> calls.close(-1)).hasMessage("close failed with errno 9");
     }
 
-    @ParameterizedTest
-    @MethodSource("ways")
-    void theFileSystemsDiskGivesThePageCache(LinuxCalls calls) throws IOException {
+    @Test
+    void theFileSystemsDiskGivesThePageCache() throws IOException {
+        assumeLinux();
         try (DiskFile file = disk.open(folder.resolve("f"))) {
             file.write(ByteBuffer.allocate(1), 0);
 
@@ -125,12 +121,12 @@ class PageCacheTest {
     @Test
     void anotherSystemIsRefusedByName() {
         assertThatExceptionOfType(UnsupportedOperationException.class)
-                .isThrownBy(() -> LinuxCalls.find(new Platform("Mac OS X", "aarch64", "21.0.1")))
-                .withMessage("Page cache control is not available on Mac OS X/aarch64, Java 21.0.1:"
+                .isThrownBy(() -> LinuxCalls.find(new Platform("Mac OS X", "aarch64", "25.0.1")))
+                .withMessage("Page cache control is not available on Mac OS X/aarch64, Java 25.0.1:"
                         + " it needs 64-bit Linux");
     }
 
-    private PageResidency wholeOf(LinuxCalls calls) {
+    private PageResidency wholeOf(LinuxCalls calls) throws IOException {
         long pages = ((long) SIZE_BYTES + calls.getpagesize() - 1) / calls.getpagesize();
         return new PageResidency(pages, pages);
     }

@@ -1,10 +1,10 @@
 package io.tidemark.broker.architecture.violating.log;
 
-import com.sun.jna.Native;
+import java.lang.foreign.Linker;
 
 /** Calls the C library without a door. */
 public class CallsNativeCode {
-    int lastError() {
-        return Native.getLastError();
+    Object library() {
+        return Linker.nativeLinker().defaultLookup();
     }
 }

@@ -39,7 +39,6 @@ final class NodeClassPath {
             "com.dynatrace.hash4j.hashing.Hashing",
             "com.github.luben.zstd.Zstd",
             "com.google.re2j.Pattern",
-            "com.sun.jna.Native",
             "io.netty.channel.unix.Socket",
             "io.netty.handler.ssl.SslHandler",
             "net.jpountz.lz4.LZ4Factory",
