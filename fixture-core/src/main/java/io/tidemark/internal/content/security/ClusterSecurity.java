@@ -71,6 +71,9 @@ public final class ClusterSecurity implements AutoCloseable {
 
     /** Warns on the console if the clients in this JVM lack a library for the cluster's login. */
     public void warnOfMissingLibraries() {
+        if (!security.mechanism().isEmpty()) {
+            MissingLibraries.ofProject().warnOfSaslLogin();
+        }
         if (security.mechanism().equals("OAUTHBEARER")) {
             MissingLibraries.ofProject().warnOfTokenLogin(hasTokenServer(security));
         }

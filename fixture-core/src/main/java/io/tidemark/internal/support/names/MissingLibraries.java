@@ -12,6 +12,7 @@ import org.slf4j.helpers.NOPLoggerFactory;
  */
 public final class MissingLibraries {
     private static final String JACKSON = "com/fasterxml/jackson/databind/ObjectMapper.class";
+    private static final String CLIENTS = "org/apache/kafka/clients/producer/Producer.class";
     private static final String JOSE = "org/jose4j/jwt/JwtClaims.class";
 
     private final ClassLoader loader;
@@ -36,6 +37,11 @@ public final class MissingLibraries {
         forTokenLogin(isSigned).ifPresent(line -> RunProperties.warnOnce(isSigned ? "jose4j" : "jackson", line));
     }
 
+    /** Warns on the console, once in a JVM, if kafka-clients is too old to log in with SASL on this JDK. */
+    public void warnOfSaslLogin() {
+        forSaslLogin().ifPresent(line -> RunProperties.warnOnce("sasl", line));
+    }
+
     public boolean lacksJackson() {
         return !has(JACKSON);
     }
@@ -51,6 +57,17 @@ public final class MissingLibraries {
                         + " kafka-clients brings." + remedy(List.of("org.slf4j:slf4j-api:2.0.20")));
     }
 
+    /** Clients without the class that is looked for call {@code Subject.getSubject}, which the JDK refuses (KIP-1006). */
+    Optional<String> forSaslLogin() {
+        if (!has(CLIENTS) || has("org/apache/kafka/common/internals/SecurityManagerCompatibility.class")) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "Tidemark: the SASL login of the clients in this JVM will fail with \"getSubject is not supported\", because your"
+                        + " kafka-clients is too old for this JDK. Use 3.9.2 or later."
+                        + remedy(List.of("org.apache.kafka:kafka-clients:3.9.2")));
+    }
+
     Optional<String> forTokenLogin(boolean isSigned) {
         List<String> lacking = new ArrayList<>();
         if (lacksJackson()) {
@@ -59,7 +76,7 @@ public final class MissingLibraries {
         if (isSigned && !has(JOSE)) {
             lacking.add("org.bitbucket.b_c:jose4j:0.9.7");
         }
-        if (lacking.isEmpty() || !has("org/apache/kafka/clients/producer/Producer.class")) {
+        if (lacking.isEmpty() || !has(CLIENTS)) {
             return Optional.empty();
         }
         return Optional.of(

@@ -36,6 +36,13 @@ class MissingLibrariesTest {
         assertThat(with().forTokenLogin(true)).as("without kafka-clients").isEmpty();
     }
 
+    @Test
+    void onlyClientsThatCannotLogInOnThisJdkAreNamed() {
+        assertThat(with(CLIENTS).forSaslLogin().orElseThrow()).contains("getSubject", "kafka-clients:3.9.2");
+        assertThat(with().forSaslLogin()).as("without kafka-clients").isEmpty();
+        assertThat(MissingLibraries.ofProject().forSaslLogin()).isEmpty();
+    }
+
     private static MissingLibraries with(String... resources) {
         return new MissingLibraries(new ClassLoader(null) {
             @Override
