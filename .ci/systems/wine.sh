@@ -4,7 +4,7 @@
 source "$(dirname "${BASH_SOURCE[0]}")/../lib.sh"
 
 systems=$(realpath "$(dirname "${BASH_SOURCE[0]}")")
-windows_java=$tools/jdk/Library/lib/jvm/bin/java.exe
+windows_java=$tools/windows-jdk-25/Library/lib/jvm/bin/java.exe
 # The Maven of a Linux distribution may lack the native libraries for Windows.
 # shellcheck disable=SC2034
 windows_maven=$("$systems/../maven")
@@ -13,7 +13,7 @@ export WINEPREFIX=$tools/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree=;mshtml=;
 install_windows() {
   mkdir -p "$tools"
   need wine wine64 wine
-  [ -e "$windows_java" ] || from_conda "$tools/jdk" --platform win-64 openjdk=17
+  [ -e "$windows_java" ] || from_conda "$tools/windows-jdk-25" --platform win-64 openjdk=25
   [ -d "$WINEPREFIX/drive_c" ] || wine wineboot -i
   need x86_64-w64-mingw32-gcc gcc-mingw-w64-x86-64-win32
   x86_64-w64-mingw32-gcc -Wall -Werror -o "$WINEPREFIX/drive_c/windows/system32/netstat.exe" "$systems/netstat.c" -liphlpapi -lws2_32 -lntdll

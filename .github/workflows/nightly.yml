@@ -37,7 +37,7 @@ jobs:
       # As root, the checks install what they need and start container engines.
       - run: |
           sudo git config --system --add safe.directory "$PWD"
-          sudo --set-home env "PATH=$PATH" "JAVA_HOME_17=$JAVA_HOME_17_X64" "JAVA_HOME_25=$JAVA_HOME" CI=true MUST_RUN=1 \
+          sudo --set-home env "PATH=$PATH" "JAVA_HOME_25=$JAVA_HOME" CI=true MUST_RUN=1 \
             .ci/full ${{ matrix.part }}
       - if: failure()
         uses: actions/upload-artifact@v4

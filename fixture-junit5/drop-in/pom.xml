@@ -19,7 +19,8 @@
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <!-- The last Spring Kafka with both kinds of broker, and its Kafka. samples/drop-in has the newer versions. -->
     <spring.kafka.version>3.3.16</spring.kafka.version>
-    <kafka.clients.version>3.8.1</kafka.clients.version>
+    <!-- The clients of that Kafka, 3.8.1, cannot log in on JDK 25. -->
+    <kafka.clients.version>${old.kafka.clients.version}</kafka.clients.version>
   </properties>
 
   <dependencies>
@@ -255,17 +256,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Clients before 3.9.1 cannot log in there, because they call Subject.getSubject. -->
-      <id>java-23</id>
-      <activation>
-        <jdk>[23,)</jdk>
-      </activation>
-      <properties>
-        <kafka.clients.version>${old.kafka.clients.version}</kafka.clients.version>
-      </properties>
-    </profile>
-  </profiles>
 </project>

@@ -1,5 +1,5 @@
 name: Tools
-description: Installs the JDKs, Maven and Node.js that the build and its checks need.
+description: Installs the JDK, Maven and Node.js that the build and its checks need.
 
 runs:
   using: composite
@@ -7,10 +7,7 @@ runs:
     - uses: actions/setup-java@v5
       with:
         distribution: temurin
-        # The last one is the default.
-        java-version: |
-          17
-          25
+        java-version: 25
     - uses: actions/setup-node@v5
       with:
         node-version: 26

@@ -577,7 +577,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
          * Starts the cluster like {@link #start()}, on a backend that was created with options of its own.
          *
          * <pre>{@code
-         * ContainerOptions options = ContainerOptions.DEFAULT.withImage("eclipse-temurin:21-jre");
+         * ContainerOptions options = ContainerOptions.DEFAULT.withImage("eclipse-temurin:25-jdk");
          * Cluster cluster = Cluster.builder().backend(BackendType.CONTAINERS).start(new ContainerBackend(options));
          * }</pre>
          *

@@ -159,13 +159,12 @@ class NodeCostIT {
         return cost().per(BATCHES, before);
     }
 
-    @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId().
     private Cost cost() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         long bytes = Thread.getAllStackTraces().keySet().stream()
                 .filter(thread ->
                         !threadsBefore.contains(thread) && thread.getName().matches("tidemark-[a-z]+-\\d+"))
-                .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.getId()))
+                .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.threadId()))
                 .sum();
         return new Cost(counter("io", "sysc"), bytes, counter("status", "voluntary_ctxt_switches"));
     }

@@ -117,8 +117,7 @@ class ChaosRulesTest {
                         Map.entry("RecordedTest", "shortens the stack traces of the JDK"),
                         Map.entry("InstanceThreads", "reads the names of Kafka's threads"),
                         Map.entry("RedisDumps", "reads an answer of Redis"),
-                        Map.entry("RedisReader", "reads an answer of Redis"),
-                        Map.entry("ChannelStreams", "reads an answer of the JVM")));
+                        Map.entry("RedisReader", "reads an answer of Redis")));
     }
 
     @Test

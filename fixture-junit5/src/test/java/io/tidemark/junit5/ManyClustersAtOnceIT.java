@@ -79,7 +79,7 @@ class ManyClustersAtOnceIT {
                 // JUnit runs the tests in such a pool, which starts another thread when a test blocks one.
                 .filter(thread -> !(thread instanceof ForkJoinWorkerThread))
                 // The JDK renames the thread that waits for a process when that ends, and an earlier test may have one.
-                .map(thread -> thread.getName().replaceFirst(" \\(pid \\d+\\)$", "") + " #" + thread.getId())
+                .map(thread -> thread.getName().replaceFirst(" \\(pid \\d+\\)$", "") + " #" + thread.threadId())
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -162,8 +162,9 @@ class FetchesAreNotCopiedIT {
         return node.address().endsWith(":" + event.getInt("port"));
     }
 
-    @SuppressWarnings("deprecation") // Java 17 has no Thread.threadId().
     private static Set<Long> threadIds() {
-        return Thread.getAllStackTraces().keySet().stream().map(Thread::getId).collect(Collectors.toSet());
+        return Thread.getAllStackTraces().keySet().stream()
+                .map(Thread::threadId)
+                .collect(Collectors.toSet());
     }
 }

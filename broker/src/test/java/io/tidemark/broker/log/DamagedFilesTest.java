@@ -76,7 +76,7 @@ class DamagedFilesTest {
                 byte[] bad = damaged(good, new SplittableRandom(seed));
                 String context = "seed " + seed + ": " + HexFormat.of().formatHex(bad);
                 long before =
-                        threads.getThreadAllocatedBytes(Thread.currentThread().getId());
+                        threads.getThreadAllocatedBytes(Thread.currentThread().threadId());
                 try {
                     reader.read(bad);
                 } catch (IOException | CorruptBatchException e) {
@@ -85,7 +85,7 @@ class DamagedFilesTest {
                     throw new AssertionError("Wrong type of exception for a damaged file; " + context, e);
                 }
                 long allocated =
-                        threads.getThreadAllocatedBytes(Thread.currentThread().getId()) - before;
+                        threads.getThreadAllocatedBytes(Thread.currentThread().threadId()) - before;
                 assertThat(allocated)
                         .as("bytes allocated, %s", context)
                         .isLessThan(ALLOWED_BYTES + ALLOWED_PER_BYTE * bad.length);

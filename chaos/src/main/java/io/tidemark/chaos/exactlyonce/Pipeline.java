@@ -131,9 +131,8 @@ public interface Pipeline {
      *
      * <h2>Connections past the proxy</h2>
      *
-     * <p>Tidemark watches the sockets of the JVM for writes of the application that bypass these addresses. On a JDK whose Flight
-     * Recorder does not record the streams of {@code SocketChannel.socket()}, such as 17, it loads a small agent that makes them
-     * visible. The watch adds about 30 ms to each replay, and begins with each test that may be replayed. The thread of a write decides
+     * <p>Tidemark watches the sockets of the JVM for writes of the application that bypass these addresses.
+     * The watch adds about 30 ms to each replay, and begins with each test that may be replayed. The thread of a write decides
      * whether it is the application's:
      *
      * <ul>

@@ -60,7 +60,7 @@ final class RecordedProducer extends RecordingProxy {
         Integer chosen = record.partition();
         OpenSend send = recorder.send(
                 process,
-                name + "/" + Thread.currentThread().getId(),
+                name + "/" + Thread.currentThread().threadId(),
                 transaction,
                 chosen == null ? null : record.topic() + "-" + chosen,
                 HistoryRecorder.text(asSent(record.key())),

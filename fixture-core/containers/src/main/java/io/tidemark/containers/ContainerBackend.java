@@ -10,10 +10,10 @@ import java.util.Set;
  * else works as with nodes in processes.
  *
  * <p>The engine may run on another machine. If it does not see the folder of the cluster, the data is in a volume, and the
- * cluster lacks {@link Capability#FILES}. The image needs Java 17 or newer and, for Apache Kafka, its jars.
+ * cluster lacks {@link Capability#FILES}. The image needs Java 25 or newer and, for Apache Kafka, its jars.
  *
  * <pre>{@code
- * ContainerOptions options = ContainerOptions.DEFAULT.withImage("eclipse-temurin:21-jre");
+ * ContainerOptions options = ContainerOptions.DEFAULT.withImage("eclipse-temurin:25-jdk");
  * Cluster cluster = Cluster.builder().backend(BackendType.CONTAINERS).start(new ContainerBackend(options));
  * }</pre>
  */

@@ -56,7 +56,7 @@ public final class TidemarkContainer extends GenericContainer<TidemarkContainer>
         this(ContainerOptions.DEFAULT.image());
     }
 
-    /** @param image the name of an image with Java 17 or newer */
+    /** @param image the name of an image with Java 25 or newer */
     public TidemarkContainer(String image) {
         super(DockerImageName.parse(image));
         ContainerCommand command =

@@ -42,7 +42,7 @@ public final class TidemarkContainerCluster implements Startable {
         return this;
     }
 
-    /** Sets the image of all nodes. It needs Java 17 or newer. */
+    /** Sets the image of all nodes. It needs Java 25 or newer. */
     public TidemarkContainerCluster withImage(String image) {
         options = options.withImage(image);
         return this;

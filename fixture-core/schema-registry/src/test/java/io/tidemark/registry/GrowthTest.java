@@ -116,7 +116,7 @@ class GrowthTest {
             String name = "tidemark-schema-registry-" + URI.create(server.url()).getPort();
             LongSupplier ofServer = () -> Thread.getAllStackTraces().keySet().stream()
                     .filter(thread -> thread.getName().equals(name))
-                    .mapToLong(thread -> THREADS.getThreadAllocatedBytes(thread.getId()))
+                    .mapToLong(thread -> THREADS.getThreadAllocatedBytes(thread.threadId()))
                     .sum();
 
             long bytes = allocatedBy(ofServer, round -> assertThat(new Rest(server.apicurioUrl())

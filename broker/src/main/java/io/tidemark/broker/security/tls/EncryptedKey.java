@@ -52,7 +52,7 @@ final class EncryptedKey {
     private static Cipher cipher(
             String algorithm, AlgorithmParameters parameters, PBEParameterSpec derivation, char[] password)
             throws GeneralSecurityException {
-        // On Java 17, only the text of the parameters tells the hash and the length of the key.
+        // Only the text of the parameters tells the hash and the length of the key.
         Matcher pbes2 = PBES2.matcher(parameters.toString());
         if (!pbes2.matches()) {
             Cipher cipher = Cipher.getInstance(algorithm);

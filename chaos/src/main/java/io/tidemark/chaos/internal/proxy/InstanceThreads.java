@@ -74,7 +74,7 @@ public final class InstanceThreads {
     }
 
     public boolean owns(Thread thread) {
-        return owns(thread.getId(), thread.getName());
+        return owns(thread.threadId(), thread.getName());
     }
 
     /** Also knows a thread that has ended. */
@@ -99,7 +99,7 @@ public final class InstanceThreads {
             if (family.mayContain(thread) && waitsForPool(thread)) {
                 int since = waitingSince.getOrDefault(thread, look);
                 waiting.put(thread, since);
-                if (family.contains(thread.getId()) || look - since >= LOOKS_IN_DOUBT) {
+                if (family.contains(thread.threadId()) || look - since >= LOOKS_IN_DOUBT) {
                     thread.interrupt();
                 }
             }

@@ -17,9 +17,6 @@ final class ThreadFamily {
     /** How many threads others may construct at the very moment in which a member is constructed. */
     private static final int MARGIN = 8;
 
-    /** From Java 19 on, a thread has its id before it inherits values. */
-    private static final boolean ID_COMES_FIRST = Runtime.version().feature() >= 19;
-
     private final NavigableSet<Long> ids = new ConcurrentSkipListSet<>();
 
     @SuppressWarnings("ThreadLocalUsage") // each family has its own members
@@ -31,11 +28,8 @@ final class ThreadFamily {
             for (int i = 0; i < MARGIN; i++) {
                 useUpId();
             }
-            if (ID_COMES_FIRST) {
-                ids.add(first - 1);
-            } else {
-                addNextId();
-            }
+            // A thread has its id before it inherits values.
+            ids.add(first - 1);
             return ofParent;
         }
     };
@@ -51,21 +45,7 @@ final class ThreadFamily {
         ThreadFamily family = new ThreadFamily();
         return IntStream.range(0, MARGIN)
                 .anyMatch(attempt -> family.contains(
-                        family.call(() -> new Thread("never started")).getId()));
-    }
-
-    /** Stores the id before it confirms it, so that no work lies between the confirmation and the child. */
-    private void addNextId() {
-        while (true) {
-            long expected = useUpId() + 2;
-            boolean isNew = ids.add(expected);
-            if (useUpId() + 1 == expected) {
-                return;
-            }
-            if (isNew) {
-                ids.remove(expected);
-            }
-        }
+                        family.call(() -> new Thread("never started")).threadId()));
     }
 
     /** Runs code in the calling thread. The threads that it creates are members. */
@@ -85,11 +65,11 @@ final class ThreadFamily {
 
     /** Returns true also for a member whose expected id went to a thread that was constructed at the same moment. */
     boolean mayContain(Thread thread) {
-        Long expected = ID_COMES_FIRST ? ids.ceiling(thread.getId()) : ids.floor(thread.getId());
-        return expected != null && Math.abs(expected - thread.getId()) <= MARGIN;
+        Long expected = ids.ceiling(thread.threadId());
+        return expected != null && expected - thread.threadId() <= MARGIN;
     }
 
     private static long useUpId() {
-        return new Thread(null, null, "never started", 0, false).getId();
+        return new Thread(null, null, "never started", 0, false).threadId();
     }
 }

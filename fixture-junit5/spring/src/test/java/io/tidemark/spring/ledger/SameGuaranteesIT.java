@@ -43,7 +43,6 @@ import org.springframework.test.context.jdbc.Sql;
 @Isolated
 @Timeout(1_800)
 class SameGuaranteesIT {
-    private static final boolean HAS_VIRTUAL_THREADS = Runtime.version().feature() >= 21;
     private static final Duration PATIENCE = Duration.ofSeconds(9);
     private static final String MANUAL = "spring.kafka.listener.ack-mode=manual";
 
@@ -184,11 +183,9 @@ class SameGuaranteesIT {
             throws IOException {
         ShopReplay usual = ShopReplay.of(test, patience, reports.resolve("usual"));
         List<ShopReplay> runs = new ArrayList<>(List.of(usual));
-        if (HAS_VIRTUAL_THREADS) {
-            ShopReplay reversed = usual.reversedOnVirtualThreads(test, patience, reports.resolve("reversed"));
-            assertOppositeOrders(usual.trials(), reversed.trials());
-            runs.add(reversed);
-        }
+        ShopReplay reversed = usual.reversedOnVirtualThreads(test, patience, reports.resolve("reversed"));
+        assertOppositeOrders(usual.trials(), reversed.trials());
+        runs.add(reversed);
 
         boolean isAllowed = Collections.max(truth.values()).compareTo(DEAD_LETTER) <= 0;
         assertThat(runs).allSatisfy(run -> {

@@ -58,8 +58,7 @@ final class Shops {
         @Bean
         RecordInterceptor<Object, Object> threadKinds() {
             return (record, consumer) -> {
-                // Java 17 lacks Thread.isVirtual.
-                WERE_THREADS_VIRTUAL.add(Thread.currentThread().toString().startsWith("VirtualThread"));
+                WERE_THREADS_VIRTUAL.add(Thread.currentThread().isVirtual());
                 return record;
             };
         }

@@ -146,13 +146,6 @@ public final class Bypasses implements RunScope.Part {
                                     + " to it was compared. Start that service, or correct its address",
                             IS_HARMLESS)));
         }
-        if (watch.missesStreamsOfChannels()) {
-            notChecked(
-                    coverage,
-                    "writes past the proxy with SocketChannel.socket()",
-                    "this JVM does not record them, and loads no agent. JDK 25 records them",
-                    "no client bypasses the proxy with SocketChannel.socket(). To check that too, run the tests on JDK 25");
-        }
         if (!InstanceThreads.areKnown()) {
             notWatched(coverage, "the threads of an instance cannot be told from others in this JVM");
         }

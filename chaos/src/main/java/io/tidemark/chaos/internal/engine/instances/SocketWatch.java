@@ -199,10 +199,6 @@ public final class SocketWatch implements AutoCloseable {
         return Optional.ofNullable(failure);
     }
 
-    synchronized boolean missesStreamsOfChannels() {
-        return recording != null && !recording.seesStreamsOfChannels();
-    }
-
     boolean isOfCluster(Peer peer) {
         return peer.isAmong(brokers) || (peer.isLocal() && ClusterAddresses.leadsToBroker(cluster, peer.port()));
     }

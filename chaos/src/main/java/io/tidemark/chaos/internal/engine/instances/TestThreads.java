@@ -16,7 +16,7 @@ final class TestThreads {
     /** The threads in which JUnit runs a test, or a part of one, that it may abandon at its timeout. */
     private static final String WITH_TIMEOUT = "junit-timeout-thread-#";
 
-    private final long ownId = Thread.currentThread().getId();
+    private final long ownId = Thread.currentThread().threadId();
     private final String pool = poolOf(Thread.currentThread().getName());
     private final Map<Long, Start> starts = new HashMap<>();
     private boolean areParallel;
@@ -44,7 +44,7 @@ final class TestThreads {
     void look() {
         areParallel |= Stream.of(InstanceThreads.allThreads())
                 .anyMatch(thread ->
-                        thread.getId() != ownId && poolOf(thread.getName()).equals(pool));
+                        thread.threadId() != ownId && poolOf(thread.getName()).equals(pool));
     }
 
     /** Returns true if other tests may have run at the same time. */

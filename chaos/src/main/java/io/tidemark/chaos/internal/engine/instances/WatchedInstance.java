@@ -43,7 +43,7 @@ public final class WatchedInstance {
 
     /** The recorder may date the start of these after that of the instance. */
     private final List<Long> earlierThreads =
-            Stream.of(InstanceThreads.allThreads()).map(Thread::getId).toList();
+            Stream.of(InstanceThreads.allThreads()).map(Thread::threadId).toList();
 
     private volatile long starterId = -1;
     /** The recorder dates the start of a thread when it first runs, which may be after the instance has started. */
@@ -94,7 +94,7 @@ public final class WatchedInstance {
     }
 
     public void start(Runnable start) {
-        starterId = Thread.currentThread().getId();
+        starterId = Thread.currentThread().threadId();
         call(() -> {
             start.run();
             return "";

@@ -34,7 +34,6 @@ public final class SocketWrites implements AutoCloseable {
     private static final String START = "jdk.ThreadStart";
 
     private final ClassLoader project;
-    private final boolean seesStreamsOfChannels = ChannelStreams.ARE_RECORDED;
     private final Map<String, Boolean> projectClasses = new HashMap<>();
     private Recording recording = started();
 
@@ -59,11 +58,6 @@ public final class SocketWrites implements AutoCloseable {
         recording.enable(START).withoutStackTrace();
         recording.start();
         return recording;
-    }
-
-    /** Returns true if the streams of {@code SocketChannel.socket()} are recorded. */
-    public boolean seesStreamsOfChannels() {
-        return seesStreamsOfChannels;
     }
 
     /**

@@ -28,6 +28,6 @@ class WatchedInstanceTest {
     }
 
     private static Writer writerOf(Thread thread) {
-        return new Writer(thread.getId(), thread.getName());
+        return new Writer(thread.threadId(), thread.getName());
     }
 }
