@@ -117,7 +117,13 @@ final class TokenKeys implements KeySets {
                 if (loaded != null) {
                     keys = loaded;
                     if (loaded.isEmpty()) {
-                        LOG.warn("The key set {} has no key for signatures whose kty is RSA or EC", address);
+                        LOG.warn("The key set {} has no usable key", address);
+                    }
+                    if (!loaded.unreadableKeyIds().isEmpty()) {
+                        LOG.warn(
+                                "The keys {} of the key set {} are ignored: they are incomplete, or have an unknown type or curve",
+                                loaded.unreadableKeyIds(),
+                                address);
                     }
                 }
                 then.accept(failure);

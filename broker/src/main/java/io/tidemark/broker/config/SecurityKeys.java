@@ -88,6 +88,7 @@ final class SecurityKeys {
                         CLASS,
                         "org.apache.kafka.common.security.oauthbearer.DefaultJwtValidator")
                 .with(MissingFeatures.SECURITY_CLASSES);
+        keys.add("sasl.oauthbearer.scope.claim.name", STRING, "scope");
         keys.add("sasl.oauthbearer.sub.claim.name", STRING, "sub");
     }
 
@@ -119,7 +120,6 @@ final class SecurityKeys {
                 CLASS,
                 "org.apache.kafka.common.security.oauthbearer.DefaultJwtRetriever");
         keys.add("sasl.oauthbearer.scope", STRING, null);
-        keys.add("sasl.oauthbearer.scope.claim.name", STRING, "scope");
         keys.add("sasl.oauthbearer.token.endpoint.url", STRING, null);
     }
 

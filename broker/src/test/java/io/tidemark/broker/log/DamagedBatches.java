@@ -6,15 +6,20 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.record.RecordBatch;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
+import net.jpountz.lz4.LZ4FrameOutputStream;
+import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
+import net.jpountz.lz4.LZ4FrameOutputStream.FLG;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
@@ -65,6 +70,27 @@ final class DamagedBatches {
             }
         }
         return all.batches;
+    }
+
+    /** Returns a batch whose LZ4 frame has a checksum of its content, which Kafka's clients do not write. */
+    static byte[] withLz4ContentChecksum(boolean isRight) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (OutputStream out = new LZ4FrameOutputStream(
+                bytes, BLOCKSIZE.SIZE_64KB, FLG.Bits.BLOCK_INDEPENDENCE, FLG.Bits.CONTENT_CHECKSUM)) {
+            out.write(three());
+        }
+        byte[] frame = bytes.toByteArray();
+        frame[frame.length - 1] ^= (byte) (isRight ? 0 : 1);
+        return batch(CompressionType.LZ4, frame);
+    }
+
+    /** Returns a batch with an empty skippable frame before its LZ4 frame. */
+    static byte[] withSkippableLz4Frame() throws IOException {
+        byte[] frame = payload(CompressionType.LZ4, three());
+        ByteBuffer both = ByteBuffer.allocate(8 + frame.length).order(ByteOrder.LITTLE_ENDIAN);
+        return batch(
+                CompressionType.LZ4,
+                both.putInt(0x184D2A50).putInt(0).put(frame).array());
     }
 
     private void header() throws IOException {

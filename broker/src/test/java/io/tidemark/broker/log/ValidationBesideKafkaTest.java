@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.record.internal.CompressionType;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -76,6 +77,27 @@ class ValidationBesideKafkaTest {
         int lastByte = batches.values().iterator().next().length - 1;
         assertThat(differences.keySet())
                 .isEqualTo(codec == CompressionType.LZ4 ? Set.of("{} byte " + lastByte + " xor 128") : Set.of());
+    }
+
+    /** Listed departures. */
+    @Test
+    void lz4FramesAreReadByTheirSpecification() throws IOException {
+        List<byte[]> batches = List.of(
+                DamagedBatches.withLz4ContentChecksum(true),
+                DamagedBatches.withLz4ContentChecksum(false),
+                DamagedBatches.withSkippableLz4Frame());
+        List<Boolean> isAcceptedByKafka = new ArrayList<>();
+        List<Boolean> isAcceptedHere = new ArrayList<>();
+        try (ReferenceLog theirs = new ReferenceLog(folder.resolve("kafka"), Map.of(), NOW);
+                LogBench ours = LogBench.in(folder.resolve("tidemark"))) {
+            for (byte[] batch : batches) {
+                isAcceptedByKafka.add(theirs.append(batch).error() == 0);
+                isAcceptedHere.add(append(ours.log, batch).error() == 0);
+            }
+        }
+
+        assertThat(isAcceptedByKafka).containsExactly(true, true, false);
+        assertThat(isAcceptedHere).containsExactly(true, false, true);
     }
 
     private void compare(Map<String, String> settings, Map<String, byte[]> batches, Map<String, String> differences)

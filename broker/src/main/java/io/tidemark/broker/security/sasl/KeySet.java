@@ -4,77 +4,76 @@ import io.tidemark.broker.text.JsonReader;
 import io.tidemark.broker.text.JsonValue;
 import io.tidemark.broker.text.JsonValue.JsonArray;
 import io.tidemark.broker.text.JsonValue.JsonMissing;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import org.jose4j.jwk.JsonWebKey;
+import org.jose4j.jwk.RsaJsonWebKey;
 import org.jose4j.jwk.VerificationJwkSelector;
+import org.jose4j.jws.AlgorithmIdentifiers;
 import org.jose4j.jws.JsonWebSignature;
 import org.jose4j.lang.JoseException;
 
-/**
- * The public keys of a token issuer, from a JSON Web Key Set (RFC 7517). Keys for other purposes than signatures, and of
- * other types than RSA and EC, are left out.
- */
+/** The keys of a token issuer, from a JSON Web Key Set (RFC 7517). As in Kafka, a key that cannot be read is left out. */
 public final class KeySet {
-    public static final KeySet EMPTY = new KeySet(List.of());
-
-    private static final Pattern WITH_PRIVATE_KEY = Pattern.compile("[RPE]S(256|384|512)");
+    public static final KeySet EMPTY = new KeySet(List.of(), List.of());
 
     /** The result of checking the signature of a token. */
     public enum Signature {
         VALID,
         WRONG,
         UNKNOWN_KEY,
-        NOT_BY_PRIVATE_KEY
+        MISSING
     }
 
     private final List<JsonWebKey> keys;
+    private final List<String> unreadableKeyIds;
 
-    private KeySet(List<JsonWebKey> keys) {
-        this.keys = keys;
+    private KeySet(List<JsonWebKey> keys, List<String> unreadableKeyIds) {
+        this.keys = List.copyOf(keys);
+        this.unreadableKeyIds = List.copyOf(unreadableKeyIds);
     }
 
-    /** @throws IllegalArgumentException if the text is no key set, or has an invalid key, which jose4j's own set would skip */
+    /** @throws IllegalArgumentException if the text is no key set */
     public static KeySet parse(String text) {
         if (!(JsonReader.readIfJson(text).orElse(JsonMissing.VALUE).path("keys") instanceof JsonArray list)) {
             throw new IllegalArgumentException("the document is no JSON with a list [keys]");
         }
-        return new KeySet(list.elements().stream()
-                .filter(key -> List.of("RSA", "EC").contains(key.path("kty").text()))
-                .filter(key -> !key.path("use").text().equals("enc"))
-                .map(KeySet::key)
-                .toList());
-    }
-
-    private static JsonWebKey key(JsonValue json) {
-        try {
-            return JsonWebKey.Factory.newJwk(json.toString());
-        } catch (JoseException | RuntimeException e) {
-            throw new IllegalArgumentException(
-                    "key [" + json.path("kid").text() + "] is invalid: " + e.getMessage(), e);
+        List<JsonWebKey> keys = new ArrayList<>();
+        List<String> unreadable = new ArrayList<>();
+        for (JsonValue key : list.elements()) {
+            try {
+                keys.add(JsonWebKey.Factory.newJwk(key.toString()));
+            } catch (JoseException | RuntimeException e) {
+                unreadable.add(key.path("kid").text());
+            }
         }
+        return new KeySet(keys, unreadable);
     }
 
     public boolean isEmpty() {
         return keys.isEmpty();
     }
 
+    /** Returns the ids of the keys that were left out. */
+    public List<String> unreadableKeyIds() {
+        return unreadableKeyIds;
+    }
+
+    /** Checks the signature with the first key that fits the header of the token. Kafka tries no other key either. */
     public Signature check(WebToken token) {
-        if (!WITH_PRIVATE_KEY.matcher(String.valueOf(token.header("alg"))).matches()) {
-            return Signature.NOT_BY_PRIVATE_KEY;
+        if (AlgorithmIdentifiers.NONE.equals(token.header("alg"))) {
+            return Signature.MISSING;
         }
         JsonWebSignature signature = token.signature();
-        // A test may use an RSA key of fewer than 2048 bits.
-        signature.setDoKeyValidation(false);
         try {
-            List<JsonWebKey> candidates = new VerificationJwkSelector().selectList(signature, keys);
-            for (JsonWebKey key : candidates) {
-                signature.setKey(key.getKey());
-                if (signature.verifySignature()) {
-                    return Signature.VALID;
-                }
+            JsonWebKey key = new VerificationJwkSelector().select(signature, keys);
+            if (key == null) {
+                return Signature.UNKNOWN_KEY;
             }
-            return candidates.isEmpty() ? Signature.UNKNOWN_KEY : Signature.WRONG;
+            // A test may use an RSA key of fewer than 2048 bits.
+            signature.setDoKeyValidation(!(key instanceof RsaJsonWebKey));
+            signature.setKey(key.getKey());
+            return signature.verifySignature() ? Signature.VALID : Signature.WRONG;
         } catch (JoseException | ClassCastException headerIsNotUnderstood) {
             return Signature.WRONG;
         }

@@ -5,6 +5,7 @@ import io.tidemark.broker.config.InvalidConfigException;
 import io.tidemark.broker.config.ListenerSecurity;
 import io.tidemark.broker.config.SecurityConfigs;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jose4j.jwt.NumericDate;
 import org.jose4j.jwt.consumer.AudValidator;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param audiences one of them must be in the claim {@code aud}; none is required if the list is empty
  * @param issuer must be the claim {@code iss}, unless it is null
  * @param principalClaim the claim with the user's name
+ * @param scopeClaim the claim with the scopes, which a token need not have
  * @param clockSkewSeconds by how much the clocks of issuer and node may differ
  */
 record SignedTokenCheck(
@@ -30,6 +32,7 @@ record SignedTokenCheck(
         List<String> audiences,
         @Nullable String issuer,
         String principalClaim,
+        String scopeClaim,
         int clockSkewSeconds)
         implements TokenCheck {
     /** @throws InvalidConfigException if the configs of the listener do not say which tokens to accept */
@@ -60,6 +63,7 @@ record SignedTokenCheck(
                 audiences,
                 issuer,
                 values.stringValue(SecurityConfigs.SASL_OAUTHBEARER_SUB_CLAIM_NAME),
+                values.stringValue(SecurityConfigs.SASL_OAUTHBEARER_SCOPE_CLAIM_NAME),
                 values.intValue(SecurityConfigs.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS));
     }
 
@@ -74,6 +78,10 @@ record SignedTokenCheck(
     public SaslExchange.Login check(WebToken token, long nowMs) {
         checkSignature(token);
         checkClaims(token, nowMs);
+        checkScopes(token);
+        if (token.timeMs("iat", 0) < 0) {
+            throw new IllegalArgumentException("the token has a negative claim iat");
+        }
         String user = token.text(principalClaim).trim();
         if (user.isEmpty()) {
             throw new IllegalArgumentException("the token has no claim " + principalClaim);
@@ -85,9 +93,7 @@ record SignedTokenCheck(
         switch (source.keys().check(token)) {
             case VALID -> {}
             case WRONG -> throw new IllegalArgumentException("the signature of the token is wrong");
-            case NOT_BY_PRIVATE_KEY ->
-                throw new IllegalArgumentException(
-                        "the token has no signature by a private key, but \"alg\":\"" + token.header("alg") + "\"");
+            case MISSING -> throw new IllegalArgumentException("the token has no signature, but \"alg\":\"none\"");
             case UNKNOWN_KEY -> {
                 source.refresh();
                 throw new IllegalArgumentException("the token is signed with key [" + token.header("kid")
@@ -114,6 +120,19 @@ record SignedTokenCheck(
             // The message of jose4j has all claims, so the cause is left out.
             throw new IllegalArgumentException(
                     "the token " + problem(e.getErrorDetails().get(0).getErrorCode()));
+        }
+    }
+
+    /** Refuses blank and repeated scopes. Like Kafka, it takes a text for one scope, and ignores a claim of another type. */
+    private void checkScopes(WebToken token) {
+        Object claim = token.claims().getClaimValue(scopeClaim);
+        List<?> scopes = claim instanceof List<?> list ? list : claim instanceof String ? List.of(claim) : List.of();
+        Set<String> seen = new TreeSet<>();
+        for (Object scope : scopes) {
+            if (!(scope instanceof String text) || text.trim().isEmpty() || !seen.add(text.trim())) {
+                throw new IllegalArgumentException(
+                        "the token has a scope in its claim " + scopeClaim + " that is blank, repeated or no text");
+            }
         }
     }
 

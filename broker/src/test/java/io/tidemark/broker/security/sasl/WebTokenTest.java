@@ -46,7 +46,7 @@ class WebTokenTest {
             @Override
             public void refresh() {}
         };
-        SignedTokenCheck check = new SignedTokenCheck(source, "file:/keys", List.of(), null, "sub", 30);
+        SignedTokenCheck check = new SignedTokenCheck(source, "file:/keys", List.of(), null, "sub", "scope", 30);
         WebToken token = WebToken.parse(key.sign(Map.of("sub", "alice", "aud", "any", "iss", "any"), 0));
 
         assertThat(check.check(token, 3_629_999)).isEqualTo(new SaslExchange.Login("alice", 3_600_000));
@@ -57,8 +57,9 @@ class WebTokenTest {
 
     @Test
     void anInvalidKeyIsNamed() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> KeySet.parse("{\"keys\":[{\"kty\":\"RSA\",\"kid\":\"first\"}]}"))
-                .withMessageStartingWith("key [first] is invalid");
+        KeySet keys = KeySet.parse("{\"keys\":[{\"kty\":\"RSA\",\"kid\":\"first\"}]}");
+
+        assertThat(keys.isEmpty()).isTrue();
+        assertThat(keys.unreadableKeyIds()).containsExactly("first");
     }
 }
