@@ -58,8 +58,8 @@ import org.jspecify.annotations.Nullable;
  * The broker role of a node.
  *
  * <p>Startup: the broker follows the metadata log and registers. When it finds its own registration in the metadata, it
- * opens the logs, starts the replicas and serves requests. The startup is complete when the controller unfences the
- * broker.
+ * opens the logs and starts the replicas. The startup is complete when the controller unfences the broker. As in Kafka,
+ * it serves requests only from then on, because the metadata of a fenced broker does not list that broker.
  */
 final class BrokerRole {
     /** The time limit for a controlled shutdown, after which the broker stops anyway. */
@@ -339,11 +339,11 @@ final class BrokerRole {
             if (tiering != null) {
                 tiering.start();
             }
-            router.serve();
         }
 
         @Override
         public void onUnfenced() {
+            router.serve();
             onStarted.run();
         }
     }

@@ -131,7 +131,7 @@ class ClusterSimulationTest {
     @Tag("long")
     @Test
     void aLeaderWithASlowDiskMayCommitAndStepDownInOneTask() {
-        ClusterSimulation.Outcome outcome = new ClusterSimulation("77310164+COMPACTION+DELETION+SLOW_DISK").run();
+        ClusterSimulation.Outcome outcome = new ClusterSimulation("77310189+COMPACTION+DELETION+SLOW_DISK").run();
 
         assertThat(outcome.isSound()).as(outcome.report()).isTrue();
         assertThat(outcome.hasLost()).isTrue();
@@ -166,7 +166,7 @@ class ClusterSimulationTest {
     @Test
     void withoutElrTheLastMemberOfTheIsrLeadsAgainAfterAPowerLoss() {
         ClusterSimulation.Outcome outcome =
-                new ClusterSimulation(RunName.parse("18"), Map.of("tidemark.kafka.release", "3.9")).run();
+                new ClusterSimulation(RunName.parse("268"), Map.of("tidemark.kafka.release", "3.9")).run();
 
         assertThat(outcome.isSound()).as(outcome.report()).isTrue();
         assertThat(outcome.report()).contains(" 1 allowed losses");
