@@ -162,7 +162,7 @@ public final class LogCleaning {
         replacement.segment().rename("");
         segments.replace(replacement.sources(), replacement.segment());
         old.addAll(moved);
-        log.onSegmentsReplaced();
+        log.onSegmentsReplaced(replacement.lacksRecords());
     }
 
     /** Schedules the deletion of the replaced segments after {@code file.delete.delay.ms}. */

@@ -39,6 +39,7 @@ public final class PartitionLog {
     private ProduceValidator validator;
     private long logStartOffset;
     private long logEndOffset;
+    private Runnable onRemoval = () -> {};
 
     /** Takes over the open files and rebuilds the state of the producers from them. */
     PartitionLog(
@@ -100,9 +101,18 @@ public final class PartitionLog {
         return config;
     }
 
+    /** Sets what runs when the log start offset has risen, or compaction has removed records. */
+    public void onRemoval(Runnable listener) {
+        onRemoval = listener;
+    }
+
     /** Applies new topic configs to all later operations. */
     public void reconfigure(LogConfig newConfig) {
+        long startOffsetBefore = logStartOffset;
         logStartOffset = newConfig.tiered() ? logStartOffset : localStartOffset();
+        if (logStartOffset > startOffsetBefore) {
+            onRemoval.run();
+        }
         epochs.writeDurably(newConfig.tiered());
         config = newConfig;
         validator = new ProduceValidator(partition, newConfig.recordRules());
@@ -374,6 +384,7 @@ public final class PartitionLog {
             return false;
         }
         logStartOffset = newLogStartOffset;
+        onRemoval.run();
         epochs.startAt(newLogStartOffset);
         return true;
     }
@@ -509,7 +520,10 @@ public final class PartitionLog {
         segments.release();
     }
 
-    void onSegmentsReplaced() throws IOException {
+    void onSegmentsReplaced(boolean hasRemovedRecords) throws IOException {
+        if (hasRemovedRecords) {
+            onRemoval.run();
+        }
         durability.onFolderChanged();
         producers.pruneSnapshots();
     }

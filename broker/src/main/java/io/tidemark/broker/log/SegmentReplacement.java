@@ -12,6 +12,7 @@ import java.util.List;
 public final class SegmentReplacement {
     private final List<SegmentSource> sources;
     private final LogSegment segment;
+    private boolean lacksRecords;
 
     SegmentReplacement(List<SegmentSource> sources, LogSegment segment) {
         this.sources = List.copyOf(sources);
@@ -24,6 +25,15 @@ public final class SegmentReplacement {
 
     LogSegment segment() {
         return segment;
+    }
+
+    /** Notes that a record of the sources is not appended. */
+    public void onRecordLeftOut() {
+        lacksRecords = true;
+    }
+
+    boolean lacksRecords() {
+        return lacksRecords;
     }
 
     /** Appends one complete batch. */

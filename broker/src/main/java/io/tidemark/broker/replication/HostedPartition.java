@@ -69,6 +69,7 @@ public final class HostedPartition {
         this.metrics = context.metrics();
         this.traffic = metrics.of(id.topic());
         this.log = log;
+        log.onRemoval(() -> events.onRemoval(this));
         this.registration = registration;
         this.settings = settings;
         long known = Math.max(log.localStartOffset(), Math.min(highWatermark, log.logEndOffset()));
@@ -336,6 +337,7 @@ public final class HostedPartition {
     /** Replaces the log by its copy in another directory. */
     void moveTo(PartitionLog copy) {
         log = copy;
+        copy.onRemoval(() -> events.onRemoval(this));
         events.onChanged(this);
     }
 

@@ -502,6 +502,11 @@ public final class HostedPartitions implements MetadataListener {
         }
 
         @Override
+        public void onRemoval(HostedPartition partition) {
+            dispatcher.removed(partition);
+        }
+
+        @Override
         public void onHighWatermark(HostedPartition partition, long highWatermark) {
             dispatcher.highWatermarkAdvanced(partition);
             dispatcher.tell(partition, listener -> listener.onHighWatermark(partition, highWatermark));

@@ -73,6 +73,12 @@ final class PartitionEventDispatcher {
         schedule();
     }
 
+    void removed(HostedPartition partition) {
+        if (partition.isLeader()) {
+            watch.onRemoval(partition.id());
+        }
+    }
+
     /**
      * Lets the followers wait for a new high watermark until the next turn of the loop. A producer that is acknowledged
      * now has often sent its next request already. The followers then get both in one response.

@@ -8,6 +8,9 @@ interface PartitionEvents {
     /** Called when the log, the high watermark or the role has changed, so that waiting requests are checked again. */
     void onChanged(HostedPartition partition);
 
+    /** Called when the log start offset has risen, or compaction has removed records. */
+    void onRemoval(HostedPartition partition);
+
     /** Called on the leader when the high watermark has advanced. */
     void onHighWatermark(HostedPartition partition, long highWatermark);
 

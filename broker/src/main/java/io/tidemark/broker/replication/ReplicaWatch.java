@@ -27,4 +27,7 @@ public interface ReplicaWatch {
             long logEndOffset,
             long highWatermark,
             long lastStableOffset);
+
+    /** Called at once when retention, DeleteRecords or compaction has removed records from the log of a leader. */
+    default void onRemoval(TopicIdPartition partition) {}
 }

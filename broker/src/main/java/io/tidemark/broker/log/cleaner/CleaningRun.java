@@ -218,7 +218,12 @@ final class CleaningRun {
             return true;
         }
         bytes += at.header().sizeInBytes();
-        ByteBuf kept = cleaner.clean(at.batch());
+        RecordBatch batch = at.batch();
+        ByteBuf kept = cleaner.clean(batch);
+        int keptCount = kept == null ? 0 : new RecordBatch(kept, kept.readerIndex()).recordCount();
+        if (keptCount < batch.recordCount() && !batch.isControl()) {
+            current.onRecordLeftOut();
+        }
         if (kept != null) {
             bytes += kept.readableBytes();
             current.append(kept);

@@ -9,6 +9,7 @@ import io.tidemark.broker.disk.RemoteAccess;
 import io.tidemark.broker.faults.control.NodeFaults;
 import io.tidemark.broker.faults.disk.FaultyDisk;
 import io.tidemark.broker.faults.event.NodeEvent.MetricsPushed;
+import io.tidemark.broker.faults.event.NodeEvent.RecordsRemoved;
 import io.tidemark.broker.faults.event.NodeEvent.ReplicaChanged;
 import io.tidemark.broker.faults.event.NodeListener;
 import io.tidemark.broker.faults.time.NodeStalls;
@@ -16,6 +17,7 @@ import io.tidemark.broker.replication.ReplicaWatch;
 import io.tidemark.broker.telemetry.TelemetryReceiver;
 import io.tidemark.broker.time.Clock;
 import io.tidemark.broker.transport.NodeHost;
+import io.tidemark.broker.types.TopicIdPartition;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
@@ -49,7 +51,15 @@ record FaultyEnvironment(
 
     @Override
     public ReplicaWatch replicaWatch(int nodeId) {
-        return (id, leaderEpoch, leads, logEndOffset, highWatermark, lastStableOffset) ->
+        return new ReplicaWatch() {
+            @Override
+            public void onChanged(
+                    TopicIdPartition id,
+                    int leaderEpoch,
+                    boolean leads,
+                    long logEndOffset,
+                    long highWatermark,
+                    long lastStableOffset) {
                 listener.onEvent(new ReplicaChanged(
                         id.topicPartition(),
                         id.topicId(),
@@ -58,6 +68,13 @@ record FaultyEnvironment(
                         logEndOffset,
                         highWatermark,
                         lastStableOffset));
+            }
+
+            @Override
+            public void onRemoval(TopicIdPartition id) {
+                listener.onEvent(new RecordsRemoved(id.topicPartition(), id.topicId()));
+            }
+        };
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.tidemark.broker.faults.event.NodeEvent.ClientRefused;
 import io.tidemark.broker.faults.event.NodeEvent.Journaled;
 import io.tidemark.broker.faults.event.NodeEvent.LineLogged;
 import io.tidemark.broker.faults.event.NodeEvent.MetricsPushed;
+import io.tidemark.broker.faults.event.NodeEvent.RecordsRemoved;
 import io.tidemark.broker.faults.event.NodeEvent.ReplicaChanged;
 import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.message.FetchResponse;
@@ -29,6 +30,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -148,6 +150,9 @@ public final class ClusterJournal {
     public void add(int nodeId, Journaled event) {
         if (event instanceof ReplicaChanged change) {
             addReplica(nodeId, change);
+        } else if (event instanceof RecordsRemoved removed) {
+            progressOf(new TopicIdPartition(removed.topicId(), removed.partition()))
+                    .onRemoval(System.nanoTime());
         } else if (event instanceof ClientMessage message) {
             if (!writeListeners.isEmpty() && message.body() instanceof ProduceRequest produce) {
                 account.topicsOf(produce)
@@ -337,6 +342,11 @@ public final class ClusterJournal {
     /** Returns how the offsets of a partition have risen so far, also those of an internal topic. */
     public ProgressHistory progress(TopicIdPartition partition) {
         return progressOf(partition).history();
+    }
+
+    /** Returns when records were last deleted from a partition, compacted away or lost, by {@link System#nanoTime}. */
+    public OptionalLong lastRemovalNanos(TopicIdPartition partition) {
+        return progressOf(partition).lastRemovalNanos();
     }
 
     private PartitionProgress progressOf(TopicIdPartition partition) {

@@ -7,11 +7,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records when the high watermark and the last stable offset of a partition rise, and whether committed records are lost. The
+ * Records when the high watermark and the last stable offset of a partition rise, and whether committed records are lost or removed. The
  * history always covers the whole time: only the last step in each interval is kept, and the interval doubles whenever the memory is
  * full. Thread-safe.
  *
@@ -33,6 +34,7 @@ final class PartitionProgress {
     private int leaderEpoch = -1;
     private long epochStartOffset;
     private @Nullable Fall lastFall;
+    private OptionalLong lastRemovalNanos = OptionalLong.empty();
 
     PartitionProgress(AtomicInteger budget) {
         this.budget = budget;
@@ -54,6 +56,7 @@ final class PartitionProgress {
         if (report.logEndOffset() < last(highWatermarks)) {
             lastFall = new Fall(nowNanos, leaderEpoch, last(highWatermarks), report.logEndOffset());
             forgetOffsetsAbove(report.logEndOffset());
+            onRemoval(nowNanos);
         }
         long highWatermark = Math.max(report.highWatermark(), last(highWatermarks));
         long lastStableOffset = Math.max(report.lastStableOffset(), last(lastStableOffsets));
@@ -61,6 +64,14 @@ final class PartitionProgress {
             makeRoom();
             keep(nowNanos, highWatermark, lastStableOffset);
         }
+    }
+
+    synchronized void onRemoval(long nowNanos) {
+        lastRemovalNanos = OptionalLong.of(nowNanos);
+    }
+
+    synchronized OptionalLong lastRemovalNanos() {
+        return lastRemovalNanos;
     }
 
     private long last(long[] offsets) {

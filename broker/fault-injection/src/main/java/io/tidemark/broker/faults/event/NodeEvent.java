@@ -33,6 +33,9 @@ public sealed interface NodeEvent {
             long lastStableOffset)
             implements Journaled {}
 
+    /** Retention, DeleteRecords or compaction has removed records from the log of a leader. */
+    record RecordsRemoved(TopicPartition partition, Uuid topicId) implements Journaled {}
+
     /**
      * The node has logged a line.
      *

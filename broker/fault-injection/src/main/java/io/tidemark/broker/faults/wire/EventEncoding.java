@@ -21,6 +21,7 @@ import io.tidemark.broker.faults.event.NodeEvent.LinkFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.MessageObserved;
 import io.tidemark.broker.faults.event.NodeEvent.MetricsPushed;
 import io.tidemark.broker.faults.event.NodeEvent.NodeFailed;
+import io.tidemark.broker.faults.event.NodeEvent.RecordsRemoved;
 import io.tidemark.broker.faults.event.NodeEvent.RemoteFaultTriggered;
 import io.tidemark.broker.faults.event.NodeEvent.ReplicaChanged;
 import io.tidemark.broker.faults.event.NodeEvent.RequestFaultTriggered;
@@ -150,7 +151,14 @@ public final class EventEncoding {
                     variant(
                             FailureExplained.class,
                             (out, failed) -> TEXT.write(out, failed.reason()),
-                            in -> new FailureExplained(TEXT.read(in)))));
+                            in -> new FailureExplained(TEXT.read(in))),
+                    variant(
+                            RecordsRemoved.class,
+                            (out, removed) -> {
+                                TOPIC_PARTITION.write(out, removed.partition());
+                                UUID.write(out, removed.topicId());
+                            },
+                            in -> new RecordsRemoved(TOPIC_PARTITION.read(in), UUID.read(in)))));
 
     private EventEncoding() {}
 

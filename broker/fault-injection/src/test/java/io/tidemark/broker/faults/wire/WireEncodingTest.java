@@ -157,6 +157,7 @@ class WireEncodingTest {
     static List<NodeEvent> events() {
         return List.of(
                 new NodeEvent.ReplicaChanged(ORDERS, new Uuid(1, 2), 7, true, 30, 20, 10),
+                new NodeEvent.RecordsRemoved(ORDERS, new Uuid(1, 2)),
                 new NodeEvent.LineLogged("WARN", "Log", "a long line ".repeat(10_000)),
                 new NodeEvent.ClientRefused("AccessControl", "User:shop may not READ topic orders"),
                 new NodeEvent.ClientConnected("shop"),
