@@ -2,28 +2,24 @@ package io.tidemark;
 
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.clients.LocalClients;
+import io.tidemark.internal.lifecycle.Withdrawals;
 import io.tidemark.internal.observe.inspection.CoordinatorRequests;
 import io.tidemark.internal.observe.inspection.GroupInspection;
 import io.tidemark.internal.observe.inspection.LostMarkers;
 import io.tidemark.internal.observe.inspection.ReadableLog;
 import io.tidemark.internal.observe.quiet.Backlog;
 import io.tidemark.internal.observe.quiet.ExtraWaits;
-import io.tidemark.internal.observe.quiet.HeldInput;
-import io.tidemark.internal.observe.quiet.HeldOutput;
-import io.tidemark.internal.observe.quiet.InputReaders;
 import io.tidemark.internal.observe.quiet.Obstacle;
 import io.tidemark.internal.observe.quiet.ProcessingProof;
 import io.tidemark.internal.observe.quiet.ProofScope;
 import io.tidemark.internal.observe.quiet.QuietCheck;
 import io.tidemark.internal.observe.quiet.TestScope;
-import io.tidemark.state.NodeState;
 import io.tidemark.state.TransactionSnapshot;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -66,53 +62,26 @@ public final class ClusterWork {
         return ClusterInternals.attached(cluster, ExtraWaits.class, ExtraWaits::new);
     }
 
-    /** Returns the input of the running test that consumers may still work on. A backend that shows no fetches has none. */
-    public static List<HeldInput> heldInput(Cluster cluster, String checkedTopic) {
-        if (!ClusterAccount.isKept(cluster)) {
-            return List.of();
-        }
-        return readers(cluster).held(checkedTopic);
-    }
-
-    /** Returns the producers that may hold output of the running test for a topic; empty if there is none. */
-    public static Optional<HeldOutput> heldOutput(Cluster cluster, String checkedTopic) {
-        return cluster.isClosed() || !ClusterAccount.isKept(cluster)
-                ? Optional.empty()
-                : Optional.of(HeldOutput.of(readers(cluster), checkedTopic))
-                        .filter(held -> !held.producers().isEmpty());
-    }
-
-    /** Returns the producers that have not delivered that output yet, and can be expected to. */
-    public static Set<String> stillHolding(Cluster cluster, HeldOutput held) {
-        return cluster.isClosed() ? Set.of() : held.stillHolding(readers(cluster), hasFault(cluster));
-    }
-
-    /** Returns true if a node does not run, or a fault may hold requests back. */
-    public static boolean hasFault(Cluster cluster) {
-        return !cluster.running().control().links().holds().isEmpty()
-                || cluster.nodes().stream()
-                        .anyMatch(node -> node.state() != NodeState.RUNNING
-                                || !cluster.running()
-                                        .control()
-                                        .inEffectOn(node.id())
-                                        .isEmpty());
-    }
-
-    private static InputReaders readers(Cluster cluster) {
-        return new InputReaders(
-                ClusterAccount.of(cluster),
-                localClients(cluster),
-                ClusterAccount.connected(cluster),
-                testScope(cluster));
+    /**
+     * Returns true if records of a topic were removed or aborted during the running test, or are in an open transaction.
+     *
+     * @throws IllegalStateException if a partition has no leader
+     */
+    public static boolean hasWithdrawals(TopicHandle topic) {
+        Cluster cluster = topic.cluster();
+        // Of tests in parallel that the thread may work for, the earliest counts.
+        RunningTests.Test test =
+                RunningTests.of(cluster).candidates().stream().findFirst().orElse(null);
+        Withdrawals withdrawals = test == null
+                ? new Withdrawals(cluster.running().control(), null, OptionalLong.empty())
+                : new Withdrawals(cluster.running().control(), test.start(), OptionalLong.of(test.startNanos));
+        // The logs come from a view, by which all nodes have sent their earlier events.
+        return topic.logs(false).stream().anyMatch(withdrawals::existIn);
     }
 
     private static TestScope testScope(Cluster cluster) {
         List<RunningTests.Test> tests = RunningTests.of(cluster).candidates();
-        if (tests.size() != 1) {
-            return new TestScope(Thread.currentThread(), OptionalLong.empty(), !tests.isEmpty());
-        }
-        RunningTests.Test test = tests.get(0);
-        return new TestScope(test.thread, OptionalLong.of(test.startNanos), test.hasCompany());
+        return new TestScope(tests.size() == 1 ? OptionalLong.of(tests.get(0).startNanos) : OptionalLong.empty());
     }
 
     /** Returns what keeps a cluster from being quiet. */

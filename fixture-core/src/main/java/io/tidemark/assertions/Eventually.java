@@ -17,48 +17,30 @@ final class Eventually implements Patience {
     private final Duration pollInterval;
     private final boolean rests;
 
-    /** The part of the timeout that earlier steps of the same assertion have used. */
-    private final Duration used;
-
     Eventually(Duration timeout) {
-        this(timeout, POLL_INTERVAL, false, Duration.ZERO);
+        this(timeout, POLL_INTERVAL, false);
     }
 
-    private Eventually(Duration timeout, Duration pollInterval, boolean rests, Duration used) {
+    private Eventually(Duration timeout, Duration pollInterval, boolean rests) {
         this.timeout = timeout;
         this.pollInterval = pollInterval;
         this.rests = rests;
-        this.used = used;
     }
 
     @Override
     public Eventually every(Duration interval) {
-        return new Eventually(timeout, interval, rests, used);
+        return new Eventually(timeout, interval, rests);
     }
 
     @Override
     public Eventually resting() {
-        return new Eventually(timeout, pollInterval, true, used);
-    }
-
-    /** Returns what is left of this wait after a time. */
-    Eventually after(Duration passed) {
-        return new Eventually(timeout, pollInterval, rests, used.plus(passed));
-    }
-
-    /** Returns a wait that goes on for this time, whatever is left of the timeout. */
-    Eventually goingOnFor(Duration more) {
-        return new Eventually(used.plus(more), pollInterval, rests, used);
-    }
-
-    Duration left() {
-        return used.compareTo(timeout) < 0 ? timeout.minus(used) : Duration.ZERO;
+        return new Eventually(timeout, pollInterval, true);
     }
 
     @Override
     public <S> @Nullable UnmetExpectation await(Subject<S> subject, Expectation<S> expectation) {
         AtomicReference<S> seen = new AtomicReference<>();
-        Look<S> look = Wait.upTo(left(), expectation.what() + " of " + subject.name())
+        Look<S> look = Wait.upTo(timeout, expectation.what() + " of " + subject.name())
                 .every(pollInterval)
                 .resting(rests)
                 .failingOn(() -> subject.cluster().requireNoHalt())

@@ -156,8 +156,9 @@ public final class JsonValuesAssert {
 
     /**
      * Verifies that no record matches one of these values. With {@code eventually()}, this must still hold when the
-     * applications have finished, as in {@link RecordsAssert#satisfy}. To rule out every record with some fields, call
-     * {@link #ignoringExtraFields()} first; otherwise a record with one more field does not match.
+     * applications have finished, as in {@link RecordsAssert#satisfy}, and it may be {@linkplain TopicAssert#hasNoRecords() refused}.
+     * To rule out every record with some fields, call {@link #ignoringExtraFields()} first; otherwise a record with one more field
+     * does not match.
      */
     public JsonValuesAssert doesNotContain(@Nullable String @Nullable ... json) {
         List<JsonValue> unwanted = atLeastOne(json);

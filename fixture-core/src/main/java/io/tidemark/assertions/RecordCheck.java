@@ -68,12 +68,16 @@ final class RecordCheck {
             }
         };
         if (claim.isAboutAll()) {
+            Function<TopicLogs, Checked> once = logs -> {
+                try (RecordReading<K, V> reading = readings.get()) {
+                    return claim.looks().apply(reading).apply(logs);
+                }
+            };
             topic.checkAll(
-                    logs -> {
-                        try (RecordReading<K, V> reading = readings.get()) {
-                            return claim.looks().apply(reading).apply(logs);
-                        }
-                    },
+                    claim.what(),
+                    claim.expected(),
+                    () -> once.apply(topic.noLogs()).miss() != null,
+                    once,
                     check);
         } else {
             topic.checkSome(check);

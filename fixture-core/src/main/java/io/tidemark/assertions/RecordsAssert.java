@@ -62,9 +62,11 @@ public final class RecordsAssert<K, V> {
      * <p>Assertions such as {@code hasSize(1)} or {@code isEmpty()} can hold only because the application is not done yet.
      * With {@code eventually()}, they must therefore still hold when the cluster {@linkplain ClusterAssert#isQuiet() is
      * quiet}. Groups without members do not count for that. If the cluster does not become quiet, or the backend cannot
-     * tell, the method waits for the whole timeout, and passes if the assertions hold then. Assertions that an empty list passes fail
-     * instead, if a consumer has fetched this test's input and does not poll again. They still pass if the
-     * application has closed its consumer or has not started. {@link TopicAssert#whenProcessed} rules that out.
+     * tell, the method waits for the whole timeout, and passes if the assertions hold then. So it also passes if the
+     * application has crashed. {@link TopicAssert#whenProcessed} rules that out.
+     *
+     * <p>With {@code eventually()}, the assertions are also run on an empty list. If that passes them, they may be
+     * {@linkplain TopicAssert#hasNoRecords() refused}.
      *
      * @throws io.tidemark.errors.ClusterException if the records would take more than half of the heap
      */

@@ -26,6 +26,19 @@ import org.jspecify.annotations.Nullable;
 final class TextClaims {
     private final TopicAssert topic;
 
+    private enum Kind {
+        /** Certain records are there, and further ones do not matter. */
+        SOME,
+        /** Certain records are there, at least one, and no others. */
+        EXACTLY,
+        /** Certain records are not there, which holds for an empty topic. */
+        NONE;
+
+        static Kind ofExactly(int count) {
+            return count == 0 ? NONE : EXACTLY;
+        }
+    }
+
     TextClaims(TopicAssert topic) {
         topic.isNotNull();
         this.topic = topic;
@@ -35,7 +48,7 @@ final class TextClaims {
         return verify(
                 "count of records",
                 Integer.toString(count),
-                true,
+                Kind.ofExactly(count),
                 logs -> logs.check(() -> new Tally() {
                     @Override
                     public void add(int partition, ReplicaRecord record) {}
@@ -70,7 +83,7 @@ final class TextClaims {
         return verify(
                 "values",
                 Sample.sorted(given.texts()).toString(),
-                true,
+                Kind.ofExactly(given.texts().size()),
                 logs -> logs.check(() -> new Values(given, null)));
     }
 
@@ -78,7 +91,7 @@ final class TextClaims {
         return verify(
                 "values of key " + key,
                 Difference.shown(given.texts()),
-                true,
+                Kind.ofExactly(given.texts().size()),
                 logs -> logs.check(() -> new Values(given, key)));
     }
 
@@ -147,7 +160,7 @@ final class TextClaims {
         return verify(
                 "values by key",
                 "{" + Difference.joined(shown, expected.size(), ", ") + "}",
-                true,
+                Kind.ofExactly(all.texts().size()),
                 logs -> logs.check(() -> new ValuesByKey(all, expected)));
     }
 
@@ -203,7 +216,7 @@ final class TextClaims {
         return verify(
                 "values",
                 "with each of " + Difference.shown(given.texts()),
-                false,
+                Kind.SOME,
                 logs -> logs.check(() -> new Search(given, true)));
     }
 
@@ -211,7 +224,7 @@ final class TextClaims {
         return verify(
                 "values",
                 "without any of " + Difference.shown(given.texts()),
-                true,
+                Kind.NONE,
                 logs -> logs.check(() -> new Search(given, false)));
     }
 
@@ -257,7 +270,7 @@ final class TextClaims {
     }
 
     TopicAssert noDuplicates() {
-        return verify("values", "each of them once", true, confirmed(seen -> new Tally() {
+        return verify("values", "each of them once", Kind.NONE, confirmed(seen -> new Tally() {
             private final Sample repeated = new Sample();
 
             @Override
@@ -283,7 +296,7 @@ final class TextClaims {
     }
 
     TopicAssert eachKeyInOnePartition() {
-        return verify("partitions of each key", "one for each", true, confirmed(SpreadKeys::new));
+        return verify("partitions of each key", "one for each", Kind.NONE, confirmed(SpreadKeys::new));
     }
 
     /** Finds the keys that occur in several partitions. The mark of a key is its partition plus one, until it is spread. */
@@ -357,8 +370,7 @@ final class TextClaims {
         return new Miss(new NotYet(actual), () -> topic.told(telling), mismatch, null);
     }
 
-    /** @param isAboutAll true if one more record can make the claim false */
-    private TopicAssert verify(String what, String expected, boolean isAboutAll, Function<TopicLogs, Checked> look) {
+    private TopicAssert verify(String what, String expected, Kind kind, Function<TopicLogs, Checked> look) {
         Subject<Checked> subject = topic.subject(() -> topic.logs().map(look));
         Expectation<Checked> expectation = new Expectation<>(
                 topic.qualified(what),
@@ -373,10 +385,10 @@ final class TextClaims {
             Patience patience = chain.patience();
             chain.check(subject, expectation, patience == null ? null : patience.resting());
         };
-        if (isAboutAll) {
-            topic.checkAll(look, claim);
-        } else {
+        if (kind == Kind.SOME) {
             topic.checkSome(claim);
+        } else {
+            topic.checkAll(what, expected, () -> kind == Kind.EXACTLY, look, claim);
         }
         return topic;
     }

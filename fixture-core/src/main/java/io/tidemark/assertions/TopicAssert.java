@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  * deleted. Too many records do not end the wait, because retention may delete some. For objects and headers, see
  * {@link #records(Class, Class)}; for JSON, {@link #jsonValues()}. A null among the expected values matches a tombstone.
  *
- * <p>A claim that an empty topic would pass, such as {@link #hasNoRecords()}, does not pass after {@code eventually()} while a consumer
- * has fetched this test's input and has not polled again. It then waits for the records that producers in this JVM hold.
+ * <p>{@code eventually()} cannot wait for nothing to happen, so it refuses a claim that an empty topic would pass: see
+ * {@link #hasNoRecords()}.
  *
  * <pre>{@code
  * // passes as soon as both orders are there, in any partition
@@ -58,6 +59,9 @@ import org.jspecify.annotations.Nullable;
 public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> implements ResultNeeded.OfTopic {
     private final RecordSelection selection;
     private final @Nullable AwaitedInput input;
+
+    /** Tells for each claim on records that the chain has passed whether it needs a record. */
+    private final List<BooleanSupplier> earlierNeeds = new ArrayList<>();
 
     TopicAssert(TopicHandle topic, RecordSelection selection, @Nullable Patience patience) {
         this(topic, selection, patience, null);
@@ -77,7 +81,9 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
 
     @Override
     TopicAssert waiting(@Nullable Patience patience) {
-        return new TopicAssert(actual, selection, patience, input);
+        TopicAssert same = new TopicAssert(actual, selection, patience, input);
+        same.earlierNeeds.addAll(earlierNeeds);
+        return same;
     }
 
     /**
@@ -268,6 +274,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
         TopicAssert same = new TopicAssert(actual, selected, patience(), awaited);
         same.info.description(info.description());
         same.onUse = onUse;
+        same.earlierNeeds.addAll(earlierNeeds);
         return same;
     }
 
@@ -367,29 +374,22 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
 
     /**
      * Verifies that the existing topic has no records. To prove that an application writes none, call
-     * {@link #whenProcessed} first.
+     * {@link #whenProcessed} first. To check for a time, call {@link #throughout}.
      *
-     * <p>After {@code eventually()}, this and each other claim that an empty topic would pass waits while a consumer has fetched this
-     * test's input and has not polled again. It fails if that consumer still does not poll after the timeout, plus
-     * {@code fetch.max.wait.ms} and about seven seconds. A missing commit or an open transaction in another topic does not make it wait. A
-     * running cluster shows no fetches, so there is no such wait.
+     * <p>After {@code eventually()}, this and each other claim that an empty topic would pass is refused if it holds at the first look
+     * that can read the topic, because it would pass before the application has done anything. It is not refused in these cases:
      *
      * <ul>
-     *   <li>The input is in the topics to which the test's thread has sent with a producer of the fixture. Unless tests run in parallel,
-     *       it is also in the topics that anybody wrote before the first record of the test was fetched. The checked topic is never
-     *       input.
-     *   <li>Every connected consumer counts, except an injected one that the test's thread polls. If the test reads the input with a
-     *       consumer of its own, close that before the assertion.
-     *   <li>A consumer with paused partitions polls without fetching, so the assertion waits for the whole timeout, and then passes.
-     *       It fails if those polls cannot be seen, because the requests of a consumer that hangs look the same. That is so in another
-     *       JVM. A poll of more than five seconds is not seen on a virtual thread, or while another consumer of this JVM is outside of a
-     *       poll. Use {@link #throughout} there.
+     *   <li>The chain has {@code whenProcessed}.
+     *   <li>An earlier claim of the chain needs a record, as in {@code eventually().hasRecords(1).hasNoDuplicateValues()}.
+     *   <li>The topic has records in an open transaction, or records of it were aborted or removed during this test, so that a test can
+     *       wait for that. Retention, DeleteRecords, compaction and a leader that lacks committed records remove them.
      * </ul>
      *
-     * <p>After that poll, it waits for the records that the application's producers in this JVM hold, for example because of
-     * {@code linger.ms}, and checks again. This wait never fails. It ends at the timeout, or after one second if less is left or a fault
-     * is in effect. It also ends when the brokers keep refusing the producer's writes, or a fault holds them back. The assertion does
-     * not see records that are still held then; {@code whenProcessed} does not pass without them.
+     * <p>Outside of a test, and on a running cluster, each earlier abort or removal counts. On Apache Kafka, an earlier compaction counts
+     * too, and a leader that lacks records is not noticed.
+     *
+     * @throws IllegalStateException if it is refused
      */
     public TopicAssert hasNoRecords() {
         return hasRecords(0);
@@ -418,7 +418,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * they have at this call. So it passes if a partition is idle, and fails if one is stuck or has no leader.
      */
     public TopicAssert hasAdvancingHighWatermark() {
-        return load().advancingHighWatermark();
+        return afterNeedForRecord(load().advancingHighWatermark());
     }
 
     /**
@@ -426,7 +426,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * all are.
      */
     public TopicAssert hasMonotonicHighWatermark() {
-        return load().monotonicHighWatermark();
+        return afterNeedForRecord(load().monotonicHighWatermark());
     }
 
     /**
@@ -463,7 +463,12 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * <p>Requires {@link Capability#RECORD}.
      */
     public TopicAssert hasNoStallLongerThan(Duration max) {
-        return load().noStallLongerThan(max);
+        return afterNeedForRecord(load().noStallLongerThan(max));
+    }
+
+    private static TopicAssert afterNeedForRecord(TopicAssert chain) {
+        chain.earlierNeeds.add(() -> true);
+        return chain;
     }
 
     private LoadClaims<TopicAssert> load() {
@@ -511,8 +516,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
     }
 
     /**
-     * Verifies that none of these values occurs. With {@link #eventually()} it waits for consumers that work on this test's
-     * input, which does not prove that none arrives later. {@link #whenProcessed} proves that.
+     * Verifies that none of these values occurs. To prove that none arrives later, call {@link #whenProcessed} first.
+     * {@link #hasNoRecords()} says when it is refused after {@code eventually()}.
      */
     public TopicAssert doesNotContainValues(@Nullable String @Nullable ... values) {
         requireAny(values, "value");
@@ -535,39 +540,44 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
     /**
      * Checks a claim that one more record can make false.
      *
-     * @param look judges logs; it is used to find out whether the claim holds for a topic without records
+     * @param what names what is checked, for a message
+     * @param needsRecord returns false if the claim holds for an empty topic
+     * @param look judges logs once
      * @param claim checks the claim with the waits of the chain that it gets
      */
-    void checkAll(Function<TopicLogs, Checked> look, Consumer<TopicAssert> claim) {
-        if (patience() instanceof Eventually eventually && input == null) {
-            PendingPolls polls = new PendingPolls(this, eventually);
-            boolean wasPending = polls.isPending() || PendingSends.exist(actual);
-            claim.accept(this);
-            if ((wasPending || polls.isPending() || PendingSends.exist(actual))
-                    && look.apply(new TopicLogs(actual.name(), selection, List.of()))
-                                    .miss()
-                            == null) {
-                polls.await();
-                PendingSends.await(actual, polls.rest().left());
-                claim.accept(withOnly(polls.rest()));
-            }
-        } else {
-            claim.accept(this);
+    void checkAll(
+            String what,
+            String expected,
+            BooleanSupplier needsRecord,
+            Function<TopicLogs, Checked> look,
+            Consumer<TopicAssert> claim) {
+        if (patience() instanceof Eventually
+                && input == null
+                && !needsRecord.getAsBoolean()
+                && earlierNeeds.stream().noneMatch(BooleanSupplier::getAsBoolean)) {
+            WaitForNothing.refuse(this, what, expected, look);
         }
-        ExactClaims.of(actual.cluster()).onPassed(actual.name(), () -> claim.accept(withOnly(null)));
+        claim.accept(this);
+        earlierNeeds.add(needsRecord);
+        ExactClaims.of(actual.cluster()).onPassed(actual.name(), () -> claim.accept(withoutWaits()));
     }
 
-    /** Checks a claim that further records leave true. */
+    /** Checks a claim that needs a record, and that further records leave true. */
     void checkSome(Consumer<TopicAssert> claim) {
         claim.accept(this);
+        earlierNeeds.add(() -> true);
         ExactClaims.of(actual.cluster()).onInexactPassed(actual.name());
     }
 
-    /** Returns assertions on the same records that have no other wait than this. */
-    private TopicAssert withOnly(@Nullable Patience patience) {
-        TopicAssert same = new TopicAssert(actual, selection, patience);
+    private TopicAssert withoutWaits() {
+        TopicAssert same = new TopicAssert(actual, selection, null);
         same.info.description(info.description());
         return same;
+    }
+
+    /** Returns the logs of a topic without records. */
+    TopicLogs noLogs() {
+        return new TopicLogs(actual.name(), selection, List.of());
     }
 
     String qualified(String what) {

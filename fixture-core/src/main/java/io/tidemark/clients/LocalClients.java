@@ -40,8 +40,6 @@ public final class LocalClients {
     /** When a test has last written or read each topic through the fixture, by {@link System#nanoTime}. */
     private final Map<String, Long> lastUses = new ConcurrentHashMap<>();
 
-    final SendingThreads senders = new SendingThreads();
-
     /** Gives a producer what fails the test for an assertion in a callback; null outside of a cluster of the fixture. */
     final @Nullable Supplier<Consumer<Mistake>> reporters;
 
@@ -92,7 +90,6 @@ public final class LocalClients {
     static final class Polled {
         private final boolean hasNamedGroup;
         volatile long startNanos;
-        volatile boolean isInPoll;
         volatile @Nullable Thread thread;
 
         Polled(boolean hasNamedGroup) {
@@ -168,27 +165,10 @@ public final class LocalClients {
         return polled != null && polled.isIdle();
     }
 
-    /** Returns true for a consumer of the fixture that this thread has polled last. */
-    public boolean isPolledBy(String clientId, Thread thread) {
-        Polled polled = consumers.get(clientId);
-        return polled != null && thread.equals(polled.thread);
-    }
-
-    /** Returns when a thread has last sent to a topic with a producer of the fixture, by {@link System#nanoTime}. */
-    public OptionalLong lastSendNanos(Thread thread, String clientId, String topic) {
-        return senders.last(thread, clientId, topic);
-    }
-
     /** Returns when a consumer of the fixture has begun its last poll, by {@link System#nanoTime}. */
     public OptionalLong lastPollNanos(String clientId) {
         Polled polled = consumers.get(clientId);
         return polled == null || polled.thread == null ? OptionalLong.empty() : OptionalLong.of(polled.startNanos);
-    }
-
-    /** Returns true for a consumer of the fixture that is in a poll now. */
-    public boolean isInPoll(String clientId) {
-        Polled polled = consumers.get(clientId);
-        return polled != null && polled.isInPoll;
     }
 
     /** Returns true for an idle consumer with which the test only looks at records: it has not given it a group. */

@@ -25,11 +25,6 @@ class WatchedConsumer<K, V> extends KafkaConsumer<K, V> {
     public ConsumerRecords<K, V> poll(Duration timeout) {
         polled.startNanos = System.nanoTime();
         polled.thread = Thread.currentThread();
-        polled.isInPoll = true;
-        try {
-            return super.poll(timeout);
-        } finally {
-            polled.isInPoll = false;
-        }
+        return super.poll(timeout);
     }
 }

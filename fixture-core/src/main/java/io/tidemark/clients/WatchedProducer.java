@@ -44,7 +44,6 @@ class WatchedProducer<K, V> extends KafkaProducer<K, V> {
     @Override
     public Future<RecordMetadata> send(ProducerRecord<K, V> record, @Nullable Callback callback) {
         local.noteUse(record.topic());
-        local.senders.note(clientId, record.topic());
         if (callback == null) {
             return super.send(record, null);
         }

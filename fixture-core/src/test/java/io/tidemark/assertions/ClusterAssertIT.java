@@ -103,7 +103,7 @@ class ClusterAssertIT {
             other.start();
 
             assertThat(cluster.partition("orders", 0)).eventually().hasLeader(1).hasHighWatermark(0);
-            assertThat(cluster.topic("orders")).eventually().hasRecords(0);
+            assertThat(cluster.topic("orders")).hasRecords(0);
             other.join();
         }
     }
@@ -151,8 +151,9 @@ class ClusterAssertIT {
             TopicHandle later = cluster.topic("later");
             Thread creator = new Thread(() -> cluster.createTopic("later", settings -> settings.partitions(2)));
             creator.start();
-            assertThat(later).eventually().hasPartitions(2).hasRecords(0);
+            assertThat(later).eventually().hasPartitions(2);
             creator.join();
+            assertThat(later).hasRecords(0);
         }
     }
 

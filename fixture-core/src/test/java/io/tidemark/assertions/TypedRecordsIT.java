@@ -238,7 +238,7 @@ class TypedRecordsIT {
             long startNanos = System.nanoTime();
             bills(SHORT).satisfy(all -> all.hasSize(1));
             assertThat(topic).eventually(SHORT).jsonValues().containsExactlyInAnyOrder(json("{'amount':30}"));
-            assertThat(topic).eventually(SHORT).jsonValues().doesNotContain("{}");
+            assertThat(topic).eventually(SHORT).hasRecords(1).jsonValues().doesNotContain("{}");
             assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThan(SHORT.multipliedBy(3));
 
             AtomicInteger runs = new AtomicInteger();
@@ -260,15 +260,16 @@ class TypedRecordsIT {
 
     @Test
     void recordThatComesAfterTheFirstSuccessFailsTheClaim() {
-        AtomicInteger runs = new AtomicInteger();
+        AtomicInteger passes = new AtomicInteger();
+        send(0, "early", "{}");
 
         assertThatThrownBy(() -> bills(Duration.ofSeconds(1)).satisfy(all -> {
-                    if (runs.incrementAndGet() == 1) {
+                    all.hasSize(1);
+                    if (passes.incrementAndGet() == 1) {
                         send(0, "late", "{}");
                     }
-                    all.isEmpty();
                 }))
-                .hasMessageContainingAll("late=Bill", "The assertion held while there were 0 records");
+                .hasMessageContainingAll("late=Bill", "The assertion held while there was 1 record");
     }
 
     @Test

@@ -60,7 +60,7 @@ class UnusedWaitsIT {
                     .exists();
             assertThatThrownBy(assertThat(bills).eventually(SHORT).whenProcessed("orders")::exists)
                     .isInstanceOf(AssertionError.class);
-            kept.readCommitted().hasNoRecords();
+            kept.readCommitted().hasPartitions(1);
         }
 
         assertThat(warnings()).isEmpty();

@@ -109,10 +109,19 @@ final class Claims {
         }
 
         private void requirePass(String java, Consumer<A> assertion) {
+            A chain = start.get();
+            // eventually() refuses a true claim that an empty topic would pass, so satisfies(...) repeats those on
+            // topics.
+            boolean isRepeated = mayBeLate && chain instanceof TopicAssert;
             try {
-                assertion.accept(mayBeLate ? start.get().eventually(Wire.PATIENCE) : start.get());
+                if (isRepeated) {
+                    chain.eventually(Wire.PATIENCE).satisfies(topic -> assertion.accept(start.get()));
+                } else {
+                    assertion.accept(mayBeLate ? chain.eventually(Wire.PATIENCE) : chain);
+                }
             } catch (AssertionError | RuntimeException e) {
-                trial.transcript.add(subject + (mayBeLate ? ".eventually()." : ".") + java);
+                String call = isRepeated ? "satisfies(topic -> " + subject + "." + java + ")" : java;
+                trial.transcript.add(subject + (mayBeLate ? ".eventually()." : ".") + call);
                 throw e;
             }
         }

@@ -60,6 +60,11 @@ public sealed interface TestStart extends AutoCloseable {
         return records.from(firstOffset(partition));
     }
 
+    /** Returns the state of a partition when the test began; null if the nodes were not asked, or did not have it. */
+    default @Nullable PartitionState earlier(PartitionState partition) {
+        return null;
+    }
+
     /** Throws an exception if the start is not known for any partition. */
     default void requireKnown() {}
 
@@ -119,7 +124,8 @@ public sealed interface TestStart extends AutoCloseable {
             return then != null && partition.leaderEpoch() != then.leaderEpoch();
         }
 
-        private @Nullable PartitionState earlier(PartitionState partition) {
+        @Override
+        public @Nullable PartitionState earlier(PartitionState partition) {
             PartitionState then = byName.get(partition.name());
             return then != null && then.topicId().equals(partition.topicId()) ? then : null;
         }

@@ -25,7 +25,7 @@ final class OpenWork {
     /**
      * Part of the client ids with which Kafka Streams reads its own state stores back. It writes nothing because of them.
      */
-    static final String RESTORE = "restore-consumer";
+    private static final String RESTORE = "restore-consumer";
 
     private OpenWork() {}
 

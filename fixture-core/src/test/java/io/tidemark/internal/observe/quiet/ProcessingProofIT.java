@@ -54,10 +54,10 @@ class ProcessingProofIT {
     @Test
     void consumerOfTheTestNeitherProvesNorDelays() {
         Consumer<String, String> own = receive("orders", Map.of("enable.auto.commit", "false"));
-        assertThat(cluster.topic("bills"))
+        assertThat(cluster.topic("orders"))
                 .eventually(LONG)
                 .records(String.class, String.class)
-                .satisfy(all -> all.isEmpty());
+                .satisfy(all -> all.hasSize(1));
         own.commitSync();
         assertLacks(bills(), "no group of an application reads orders");
 

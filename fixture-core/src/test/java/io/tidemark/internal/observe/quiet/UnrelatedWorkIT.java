@@ -136,8 +136,7 @@ class UnrelatedWorkIT {
                 mailer.commitSync();
             } else {
                 PlayedShop.pollUntil(
-                        mailer, "it has polled again", () -> ClusterWork.heldInput(shop.cluster, "orders").stream()
-                                .noneMatch(held -> held.delivery().groupId().equals("mailer")));
+                        mailer, "it is not awaited", () -> awaitedIn(shop).isEmpty());
             }
             assertThat(awaitedIn(shop)).isEmpty();
         }
