@@ -34,7 +34,7 @@ final class EvidenceChart {
     private static final int MOST_LANES = 20;
     private static final int MOST_IDS = 6;
     private static final int LONGEST_ID = 13;
-    private static final int LONGEST_LABEL = 60;
+    private static final int LONGEST_LABEL = (int) ((LEFT + WIDTH + RIGHT - 8) / LETTER);
 
     private final CollectedEvidence evidence;
     private final long startMs;
@@ -83,11 +83,7 @@ final class EvidenceChart {
     }
 
     /** A fault or a rebalance, with the row in which its label has enough space. */
-    private record Mark(TimelineEvent event, boolean isEarlier, double x, int row) {
-        String label() {
-            return Html.shortened((isEarlier ? "Earlier: " : "") + TestTimeline.statementOf(event), LONGEST_LABEL);
-        }
-
+    private record Mark(TimelineEvent event, String label, boolean isEarlier, double x, int row) {
         double labelX() {
             return Math.min(x + 3, LEFT + WIDTH + RIGHT - length());
         }
@@ -113,22 +109,29 @@ final class EvidenceChart {
         double[] takenFrom = new double[ROWS];
         Arrays.fill(takenFrom, Double.MAX_VALUE);
         List<Mark> marks = new ArrayList<>();
-        for (int i = evidence.timeline().events().size() - 1; i >= 0; i--) {
-            TimelineEvent event = evidence.timeline().events().get(i);
-            if (event.kind() == Kind.FAULT || event.kind() == Kind.GROUP) {
-                Mark mark = new Mark(event, evidence.timeline().isEarlier(event), x(event.timestampMs()), -1);
-                int row = IntStream.range(0, ROWS)
-                        .filter(free -> mark.labelX() + mark.length() <= takenFrom[free])
-                        .findFirst()
-                        .orElse(-1);
-                if (row >= 0) {
-                    takenFrom[row] = mark.labelX();
-                }
-                marks.add(new Mark(event, mark.isEarlier(), mark.x(), row));
+        List<TimelineEvent> events = evidence.timeline().events().stream()
+                .filter(event -> event.kind() == Kind.FAULT || event.kind() == Kind.GROUP)
+                .toList();
+        ChartLabels labels = new ChartLabels(events.stream().map(this::textOf).toList(), LONGEST_LABEL);
+        for (int i = events.size() - 1; i >= 0; i--) {
+            TimelineEvent event = events.get(i);
+            String label = labels.shortened(textOf(event));
+            Mark mark = new Mark(event, label, evidence.timeline().isEarlier(event), x(event.timestampMs()), -1);
+            int row = IntStream.range(0, ROWS)
+                    .filter(free -> mark.labelX() + mark.length() <= takenFrom[free])
+                    .findFirst()
+                    .orElse(-1);
+            if (row >= 0) {
+                takenFrom[row] = mark.labelX();
             }
+            marks.add(new Mark(event, label, mark.isEarlier(), mark.x(), row));
         }
         Collections.reverse(marks);
         return marks;
+    }
+
+    private String textOf(TimelineEvent event) {
+        return (evidence.timeline().isEarlier(event) ? "Earlier: " : "") + TestTimeline.statementOf(event);
     }
 
     /** Draws a label and its line, which begins below each label that it would cross. Rows count upwards, so few are in its way. */
@@ -142,6 +145,10 @@ final class EvidenceChart {
         svg.line(mark.x(), top, mark.x(), bottom, style, evidence.timeline().line(mark.event()));
         if (mark.row() >= 0) {
             svg.text(mark.labelX(), y, mark.colour(), mark.label());
+            if (mark.labelX() < mark.x()) {
+                // A long label begins before its moment, so a dot shows which line is its own.
+                svg.box(mark.x() - 2, y + 1, 4, 3, mark.colour(), "");
+            }
         }
     }
 
@@ -156,10 +163,11 @@ final class EvidenceChart {
                 .sorted(Comparator.comparing(all -> all.stream().noneMatch(Span::isOpen)))
                 .limit(MOST_IDS)
                 .toList();
+        ChartLabels ids = new ChartLabels(spans.keySet(), LONGEST_ID);
         int y = top;
         for (List<Span> row : rows) {
             String id = row.get(0).transactionalId();
-            svg.text(0, y + 10, Svg.ORANGE, Html.shortened(id, LONGEST_ID));
+            svg.text(0, y + 10, Svg.ORANGE, ids.shortened(id));
             for (Span span : row) {
                 double from = x(span.from().timestampMs());
                 double to = span.end() == null ? LEFT + WIDTH : x(span.end().timestampMs());
