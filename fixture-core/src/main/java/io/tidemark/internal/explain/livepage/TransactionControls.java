@@ -2,8 +2,8 @@ package io.tidemark.internal.explain.livepage;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterInternals;
-import io.tidemark.PartitionHandle;
 import io.tidemark.broker.types.InternalTopics;
+import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.lifecycle.RunningCluster;
 import io.tidemark.internal.lifecycle.transactions.TransactionalProducer;
@@ -112,48 +112,66 @@ final class TransactionControls {
                         + " to copy " + partition + " or to leave its ISR";
     }
 
+    /** Writes one record with one producer epoch. So no retry can write it twice, or begin a second transaction. */
     private void open(Selection written) {
         PartitionState state = written.in(running.view()).get(0);
-        PartitionHandle partition = cluster.partition(state.topic(), state.partition());
+        TopicPartition partition = new TopicPartition(state.topic(), state.partition());
         List<String> value = List.of(values.get());
+        TransactionalProducer producer = outlastingFaults(
+                List.of(STATE_LOG), () -> TransactionalProducer.initialize(running.nodes(), ID, TIMEOUT, "initialize"));
+        running.faultLog()
+                .add(
+                        "transactions",
+                        "opening " + ID + " in " + partition,
+                        "The live page opens the transaction " + ID + " in " + partition + ".");
         outlastingFaults(List.of(STATE_LOG, written), () -> {
-            if (!isOpenIn(partition)) {
-                cluster.transactions().open(ID, partition, TIMEOUT, value);
+            try {
+                producer.append(partition, cluster.clock().now().toEpochMilli(), value);
+            } catch (ClusterException e) {
+                if (Thread.currentThread().isInterrupted() || !hasEndedIn(partition, producer)) {
+                    throw e;
+                }
             }
+            return producer;
         });
     }
 
-    private boolean isOpenIn(PartitionHandle partition) {
-        return cluster.transaction(ID).snapshotIfPresent().filter(TransactionControls::isOpen).stream()
-                .anyMatch(open -> partition.producers().stream()
-                        .anyMatch(producer -> producer.producerId() == open.producerId()
-                                && producer.transactionStartOffset().isPresent()));
+    /** Returns true if a partition has the marker of a producer's transaction, which has raised its epoch there (KIP-890). */
+    private boolean hasEndedIn(TopicPartition partition, TransactionalProducer producer) {
+        return cluster.partition(partition.topic(), partition.partition()).producersIfPresent().stream()
+                .flatMap(List::stream)
+                .anyMatch(known -> known.producerId() == producer.producerId()
+                        && known.producerEpoch() > producer.producerEpoch());
     }
 
     private void end(TransactionSnapshot open, boolean commit) {
         TransactionalProducer producer =
                 TransactionalProducer.resume(running.nodes(), ID, open.producerId(), open.producerEpoch());
-        outlastingFaults(List.of(STATE_LOG), () -> producer.end(commit));
+        outlastingFaults(List.of(STATE_LOG), () -> {
+            producer.end(commit);
+            return producer;
+        });
         running.settling().awaitTransaction(ID);
     }
 
     /**
-     * Runs a change that may be repeated. If it fails while a fault holds back writes to some partitions, its write may still be
+     * Runs a change whose repetition has no further effect. If it fails while a fault holds back writes to some partitions, its write may still be
      * committed later. So this waits until nothing is held back, and then runs it again for its real result.
      */
-    private void outlastingFaults(List<Selection> written, Runnable change) {
-        boolean wasHeld = isHeld(written);
-        try {
-            change.run();
-        } catch (ClusterException e) {
-            if (!wasHeld && !isHeld(written)) {
-                throw e;
+    private <T> T outlastingFaults(List<Selection> written, Supplier<T> change) {
+        while (true) {
+            boolean wasHeld = isHeld(written);
+            try {
+                return change.get();
+            } catch (ClusterException e) {
+                if (Thread.currentThread().isInterrupted() || (!wasHeld && !isHeld(written))) {
+                    throw e;
+                }
             }
             Wait.withoutLimit("the end of a fault that holds back the transaction " + ID)
                     .every(LOOK_INTERVAL)
                     .failingOn(running::requireOpen)
                     .until(() -> !isHeld(written));
-            change.run();
         }
     }
 
