@@ -78,6 +78,7 @@ public final class RunningCluster {
     private final MetricReader metrics;
     private final PrometheusEndpoint metricsEndpoint;
     private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile boolean isResetting;
 
     /** Exists from the first fault of an address on. */
     private final AtomicReference<@Nullable AddressFaults> addressFaults = new AtomicReference<>();
@@ -470,15 +471,24 @@ public final class RunningCluster {
             throw new IllegalStateException(this + " was started from the data in [" + spec.source()
                     + "], which a reset would delete; start a new cluster from it instead");
         }
-        clients.run();
-        healing.healAll();
-        if (existing == null) {
-            restore();
-        } else {
-            deleteTopics();
+        isResetting = true;
+        try {
+            clients.run();
+            healing.healAll();
+            if (existing == null) {
+                restore();
+            } else {
+                deleteTopics();
+            }
+            topics.create(declared, timeoutMs());
+        } finally {
+            isResetting = false;
         }
-        topics.create(declared, timeoutMs());
         faultLog.add(Action.RESET, "cluster", "reset", "The cluster was reset.");
+    }
+
+    public boolean isResetting() {
+        return isResetting;
     }
 
     /** Deletes the topics of the test from a cluster that others use too, so that the next test can declare them. */

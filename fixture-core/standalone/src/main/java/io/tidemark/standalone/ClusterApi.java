@@ -5,6 +5,7 @@ import io.tidemark.ClusterNode;
 import io.tidemark.broker.text.JsonValue;
 import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.chaos.Chaos;
+import io.tidemark.internal.explain.livepage.FaultList;
 import io.tidemark.state.ClientConnections;
 import io.tidemark.state.PartitionState;
 import java.time.Duration;
@@ -89,7 +90,7 @@ final class ClusterApi {
                 .orElseThrow(() -> RequestException.notFound("There is no " + role + " [" + id + "], only "
                         + nodes.stream().map(ClusterNode::id).toList()));
         if (parts == 3) {
-            act(node, request);
+            FaultList.of(cluster).track(() -> act(node, request));
         }
         return ClusterJson.node(node, addresses.apply(node));
     }

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The partition that a browser has chosen, in one view of a cluster. No other one takes its place if it has gone, so that no record
- * is written elsewhere.
+ * is written elsewhere. It also stays chosen while there is no topic, as during a reset.
  *
  * @param all the partitions that can be chosen, which are not those of internal topics
- * @param name empty if there is nothing to choose
+ * @param name empty if there has been nothing to choose
  */
 record Choice(ClusterView view, List<PartitionState> all, String name) {
     /** @param asked the name of a partition; empty for the first one */
@@ -21,10 +21,8 @@ record Choice(ClusterView view, List<PartitionState> all, String name) {
         List<PartitionState> all = view.partitions().stream()
                 .filter(partition -> !partition.topic().startsWith("__"))
                 .toList();
-        if (all.isEmpty()) {
-            return new Choice(view, all, view.metadata() == null ? asked : "");
-        }
-        return new Choice(view, all, asked.isEmpty() ? all.get(0).name() : asked);
+        return new Choice(
+                view, all, asked.isEmpty() && !all.isEmpty() ? all.get(0).name() : asked);
     }
 
     /** Returns false if no node tells which partitions exist. */

@@ -1,6 +1,7 @@
 package io.tidemark.internal.explain.livepage;
 
 import io.tidemark.Cluster;
+import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterNode;
 import io.tidemark.PartitionHandle;
 import io.tidemark.backend.Capability;
@@ -24,6 +25,7 @@ final class Controls {
 
     private final Cluster cluster;
     private final TransactionControls transaction;
+    private final Presses presses;
     private final AtomicInteger recordCount = new AtomicInteger();
 
     /**
@@ -44,6 +46,11 @@ final class Controls {
     Controls(Cluster cluster) {
         this.cluster = cluster;
         this.transaction = new TransactionControls(cluster, this::nextValue);
+        this.presses = new Presses(ClusterInternals.running(cluster));
+    }
+
+    Presses presses() {
+        return presses;
     }
 
     Cluster cluster() {
@@ -53,8 +60,8 @@ final class Controls {
     /** Returns the buttons as they are now, for the chosen partition. */
     List<Group> groups(Choice choice) {
         List<Group> groups = new ArrayList<>();
-        StandingFaults faults = StandingFaults.of(cluster);
-        cluster.nodes().forEach(node -> groups.add(ofNode(node, faults.on(node.id()))));
+        List<StandingFault> faults = StandingFault.allOf(cluster);
+        cluster.nodes().forEach(node -> groups.add(ofNode(node, faults)));
         groups.add(new Group(
                 "All nodes", List.of(new Button("Heal nodes and links", "", can(Capability.RESTART), this::heal))));
         groups.add(new Group(
@@ -70,12 +77,16 @@ final class Controls {
                         advance("+1 minute", Duration.ofMinutes(1)),
                         advance("+1 hour", Duration.ofHours(1)),
                         advance("+1 day", Duration.ofDays(1)))));
-        groups.add(choice.name().isEmpty() ? ofTopics(choice) : ofPartition(choice));
+        boolean lacksTopic =
+                choice.isKnown() ? choice.all().isEmpty() : choice.name().isEmpty();
+        groups.add(lacksTopic ? ofTopics(choice) : ofPartition(choice));
         groups.add(transaction.group(choice.view(), choice.partition()));
         return groups;
     }
 
-    private Group ofNode(ClusterNode node, StandingFaults faults) {
+    private Group ofNode(ClusterNode node, List<StandingFault> faults) {
+        List<StandingFault> cuts = select(faults, StandingFault.Kind.CUT, node);
+        List<StandingFault> stalls = select(faults, StandingFault.Kind.STALL, node);
         String name = (node.isBroker() ? "broker " : "controller ") + node.id();
         NodeState state = node.state();
         List<Button> buttons = new ArrayList<>();
@@ -88,10 +99,10 @@ final class Controls {
                 state == NodeState.PAUSED
                         ? new Button("Resume", name, true, node::resume)
                         : new Button("Pause", name, state.isUp() && can(Capability.PAUSE), node::pause));
-        buttons.add(linkFault(
-                "Cut", "End cut", name, faults.cuts(), () -> cluster.links().isolate(node.id())));
+        buttons.add(
+                linkFault("Cut", "End cut", name, cuts, () -> cluster.links().isolate(node.id())));
         if (node.isBroker()) {
-            buttons.add(linkFault("Stall", "End stall", name, faults.stalls(), () -> cluster.links()
+            buttons.add(linkFault("Stall", "End stall", name, stalls, () -> cluster.links()
                     .stallReplication(node.id())
                     .maybe()));
         }
@@ -99,16 +110,26 @@ final class Controls {
                 (node.isBroker() ? Html.broker(node.id()) : name) + " "
                         + Html.element("span", state == NodeState.RUNNING ? "note" : "fault", state.toString()),
                 buttons,
-                Stream.concat(faults.cuts().stream(), faults.stalls().stream())
-                        .map(StandingFaults.Fault::name)
+                Stream.concat(cuts.stream(), stalls.stream())
+                        .map(StandingFault::name)
                         .toList());
     }
 
+    private static List<StandingFault> select(List<StandingFault> faults, StandingFault.Kind kind, ClusterNode node) {
+        return faults.stream()
+                .filter(fault -> fault.kind() == kind && fault.nodeIds().contains(node.id()))
+                .toList();
+    }
+
     private Button linkFault(
-            String beginLabel, String endLabel, String node, List<StandingFaults.Fault> inForce, Runnable begin) {
+            String beginLabel, String endLabel, String node, List<StandingFault> inForce, Runnable begin) {
         return inForce.isEmpty()
                 ? new Button(beginLabel, node, can(Capability.CUT_LINKS), begin)
-                : new Button(endLabel, node, true, () -> StandingFaults.heal(inForce));
+                : new Button(
+                        endLabel,
+                        node,
+                        true,
+                        () -> inForce.forEach(fault -> fault.heal().run()));
     }
 
     private Button advance(String label, Duration by) {
@@ -118,7 +139,9 @@ final class Controls {
 
     /** Unlike {@link Cluster#heal()}, this does not set the clock back, which would mix up the chart. */
     private void heal() {
-        StandingFaults.heal(StandingFaults.of(cluster).stalls());
+        StandingFault.allOf(cluster).stream()
+                .filter(fault -> fault.kind() == StandingFault.Kind.STALL)
+                .forEach(fault -> fault.heal().run());
         if (can(Capability.CUT_LINKS)) {
             cluster.links().heal();
         }

@@ -5,18 +5,13 @@ import io.tidemark.internal.explain.livepage.story.Story;
 import io.tidemark.internal.support.html.Html;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the user's cluster or that of a story, and executes the buttons. All browsers see the same one. Thread-safe. */
 final class LivePage implements AutoCloseable {
     private final Controls ofUser;
-    private final Set<Press> pressed = ConcurrentHashMap.newKeySet();
     private volatile Shown shown;
     private boolean isClosed;
-
-    private record Press(String clusterId, String name) {}
 
     private record Shown(Controls controls, @Nullable StoryRun story) {}
 
@@ -34,6 +29,7 @@ final class LivePage implements AutoCloseable {
                 <label><input type="checkbox" id="live" checked> Keep updating</label>
                 <p id="silence" class="failure" role="alert" hidden></p></header>
                 <main><noscript>This page needs JavaScript.</noscript></main>
+                <footer><ul id="others" aria-live="polite"></ul></footer>
                 """);
     }
 
@@ -67,44 +63,59 @@ final class LivePage implements AutoCloseable {
      * view never acts on other ones.
      */
     void press(String clusterId, String partition, String name) {
-        Press press = new Press(clusterId, name);
-        if (!pressed.add(press)) {
-            throw new IllegalStateException("The button [" + name + "] still waits for the cluster.");
+        Shown now = shown;
+        Cluster cluster = now.controls().cluster();
+        if (!cluster.clusterId().equals(clusterId)) {
+            throw unavailable(name);
         }
-        try {
-            Shown now = shown;
-            Cluster cluster = now.controls().cluster();
-            List<Button> buttons = new ArrayList<>(storyButtons(now));
+        List<Button> ofStories = storyButtons(now);
+        if (ofStories.stream().anyMatch(button -> button.name().equals(name))) {
+            // These do not act on the cluster that is shown, so its reset does not concern them.
+            actionOf(name, ofStories).run();
+            return;
+        }
+        now.controls().presses().run(name, () -> {
+            List<Button> buttons = new ArrayList<>();
             now.controls().groups(Choice.of(cluster, partition)).forEach(group -> buttons.addAll(group.buttons()));
             if (now.story() != null) {
                 buttons.add(now.story().next());
             }
-            buttons.stream()
-                    .filter(button -> button.name().equals(name)
-                            && button.isEnabled()
-                            && cluster.clusterId().equals(clusterId))
-                    .findFirst()
-                    .orElseThrow(() -> new IllegalStateException(
-                            "The button [" + name + "] is not available now; look at the current state of the page."))
-                    .action()
-                    .run();
-        } finally {
-            pressed.remove(press);
-        }
+            FaultList.of(cluster).track(actionOf(name, buttons));
+        });
+    }
+
+    private static Runnable actionOf(String name, List<Button> buttons) {
+        return buttons.stream()
+                .filter(button -> button.name().equals(name) && button.isEnabled())
+                .findFirst()
+                .orElseThrow(() -> unavailable(name))
+                .action();
+    }
+
+    private static IllegalStateException unavailable(String name) {
+        return new IllegalStateException(
+                "The button [" + name + "] is not available now; look at the current state of the page.");
+    }
+
+    /** Cancels the buttons that wait for the user's cluster. */
+    void cancelPresses() {
+        ofUser.presses().cancelAll();
     }
 
     private List<Button> storyButtons(Shown now) {
         List<Button> buttons = new ArrayList<>();
-        Story.all().forEach(story -> buttons.add(new Button(story.title(), "", true, () -> begin(story))));
+        Story.all().forEach(story -> buttons.add(new Button(story.title(), "", true, () -> begin(story, now))));
         buttons.add(new Button("Back to your cluster", "", now.story() != null, () -> show(new Shown(ofUser, null))));
         return buttons;
     }
 
-    private synchronized void begin(Story story) {
-        if (!isClosed) {
-            StoryRun run = new StoryRun(story);
-            show(new Shown(new Controls(run.cluster()), run));
+    /** @param pressedIn what the page showed at the press; a press that has waited for the start of another story is refused */
+    private synchronized void begin(Story story, Shown pressedIn) {
+        if (isClosed || !shown.equals(pressedIn)) {
+            throw unavailable(story.title());
         }
+        StoryRun run = new StoryRun(story);
+        show(new Shown(new Controls(run.cluster()), run));
     }
 
     private synchronized void show(Shown next) {

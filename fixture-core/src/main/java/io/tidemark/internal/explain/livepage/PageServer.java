@@ -132,8 +132,14 @@ final class PageServer implements ClusterPage {
     }
 
     @Override
+    public void beforeReset() {
+        page.cancelPresses();
+    }
+
+    @Override
     public void close() {
         if (!isClosed.getAndSet(true)) {
+            page.cancelPresses();
             server.closeWithin(CLOSE_TIMEOUT);
             page.close();
         }

@@ -64,6 +64,7 @@ final class StateView {
                 "transactions",
                 "Transactions",
                 () -> coordinated(InternalTopics.TRANSACTION_STATE, "Transactions", this::transactions)));
+        sections.add(section("faults", "Faults that are not healed", this::faults));
         sections.add(section("events", "What happened last", () -> views().lastEvents(
                         partition == null ? List.of() : List.of(partition))));
         return String.join("\n", sections)
@@ -175,6 +176,14 @@ final class StateView {
                         .values(found.producerId(), found.producerEpoch())
                         .text(String.join(", ", found.partitions())));
         return ids.isEmpty() ? "" : table.toHtml() + rest(ids.size() - MOST_ROWS);
+    }
+
+    private String faults() {
+        String items = FaultList.of(cluster).entries().stream()
+                .filter(fault -> !fault.isHealed())
+                .map(fault -> "<li>" + fault.id() + ": " + SecretText.toHtml(fault.text(), LONGEST_EVENT) + "</li>")
+                .collect(Collectors.joining());
+        return items.isEmpty() ? "" : "<ul class=\"fault\">" + items + "</ul>";
     }
 
     static String rest(int count) {

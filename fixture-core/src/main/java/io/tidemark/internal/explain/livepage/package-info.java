@@ -12,10 +12,13 @@
  * ({@code EvidenceViews}). A small script polls it and replaces what has changed, so nothing runs while no browser
  * asks.
  *
- * <p>A {@code Button} has its label and its action. The page remembers no press: {@code StandingFaults} and
+ * <p>A {@code Button} has its label and its action. The page remembers no press: {@code StandingFault} and
  * {@code TransactionControls} read from the cluster what is in force. A press is looked up among the buttons of the current state, which
  * refuses those of an outdated view. A {@code Story} runs on a cluster of its own, and each step waits for the numbers
  * that its text names.
+ *
+ * <p>{@code Presses} knows the buttons that wait, and interrupts them before a reset. {@code FaultList} numbers the faults for the
+ * page and for {@code GET /faults} of {@code tidemark.jar}.
  */
 @NullMarked
 @org.jetbrains.annotations.ApiStatus.Internal

@@ -157,6 +157,26 @@ class LivePageIT {
     }
 
     @Test
+    void keepsTheChosenPartitionWhileThereIsNoTopic() throws Exception {
+        cluster.clients().admin().deleteTopics(List.of("orders")).all().get();
+        await("the topic is gone").until(() -> !get("view").contains("orders-0</option>"));
+
+        assertThat(get("view?partition=orders-0")).contains("data-partition=\"orders-0\"", "Create a topic");
+    }
+
+    @Test
+    void theChartTellsLongLabelsApart() throws IOException {
+        for (String name : List.of("first", "second")) {
+            cluster.transactions().open("billing-service-" + name, cluster.partition("orders", 0), "bill");
+            cluster.requests().group("billing-" + name).hold().maybe();
+        }
+
+        assertThat(get("view"))
+                .contains("group billing-first.</text>", "group billing-second.</text>")
+                .contains("\u2026-first</text>", "\u2026second</text>");
+    }
+
+    @Test
     void theViewOfOneClusterCannotActOnAnother() throws IOException {
         assertThat(press("Compaction")).endsWith("done");
 
