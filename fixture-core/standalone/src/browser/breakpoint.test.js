@@ -136,6 +136,7 @@ test('a double click on Kill does not start the broker again', async () => {
   await page.mouse.up({ clickCount: 2 });
 
   assert.equal(await page.locator('#status').textContent(), 'Kill: broker 1 – done');
+  await see('#others', 'Start: broker 1 – click ignored: it was the second of a double click');
 });
 
 test('groups and transactions are not called absent while their coordinators are down', async () => {

@@ -17,7 +17,7 @@ const jvm = spawn('java', [`-Djava.io.tmpdir=${folder}`, '-XX:TieredStopAtLevel=
   '--page', '--stop-with-input', '--config', 'broker.session.timeout.ms=9000'], { stdio: ['pipe', 'pipe', 'inherit'] });
 const browser = await launch();
 const page = await browser.newPage();
-const { button, see, press: pressOnly, seeTransactionButtons } = userOf(page);
+const { button, see, awaitDone, press: pressOnly, seeTransactionButtons } = userOf(page);
 const errors = [];
 const offered = new Set();
 const pressed = new Set();
@@ -82,8 +82,8 @@ test('the clock ends the open transaction, and only a new one can be opened', as
 
 test('a press that the cluster refuses is reported as a failure', async () => {
   // Without updates, the page keeps a button that is outdated.
-  await page.route('**/view?*', (route) => route.abort());
-  await see('#silence', 'last known state');
+  await page.route('**/view?*', (route) => route.fulfill({ status: 409, body: 'No update' }));
+  await see('#silence', 'No update');
   await post('/brokers/1/pause');
   await button('Pause: broker 1').click();
 
@@ -109,6 +109,34 @@ test('a stall over HTTP is shown, and a commit says that it waits for it', async
   assert.equal(await (await answer).text(), 'done');
   await see('#transactions', 'CompleteCommit');
   await seeTransactionButtons('Open a transaction');
+});
+
+test('buttons are disabled while the page is out of reach, and say so at a click', async () => {
+  await page.route('**/view?*', (route) => route.abort());
+  await button('Kill: broker 1', false).click({ force: true });
+
+  await see('#others', 'Kill: broker 1 – click ignored: the button is not available now');
+  await page.unroute('**/view?*');
+  await button('Kill: broker 1').waitFor();
+  assert.ok(await page.getByLabel('Show and write to').isEnabled());
+});
+
+test('a click is ignored, and reported, if its button still waits or has changed under the pointer', async () => {
+  const { promise: sent, resolve } = Promise.withResolvers();
+  await page.route('**/press?*', resolve);
+  await button('Write a record').dblclick();
+  await see('#others', 'Write a record – click ignored: an earlier click still waits');
+  await (await sent).continue();
+  await awaitDone('Write a record');
+  await page.unroute('**/press?*');
+
+  await button('Pause: broker 1').hover();
+  await page.mouse.down();
+  await post('/brokers/1/pause');
+  await button('Resume: broker 1').waitFor();
+  await page.mouse.up();
+  await see('#others', 'Resume: broker 1 – click ignored: the button changed under the pointer');
+  await post('/brokers/1/resume');
 });
 
 test('each node can be paused, cut, stalled and killed, and comes back', async () => {
@@ -185,10 +213,35 @@ test('every button was pressed, and the stories have not touched the cluster', a
   assert.deepEqual(errors, []);
 });
 
+test('a reset cancels a button that waits, whose report stays in sight, and keeps the chosen partition', async () => {
+  const { followers } = await (await fetch(`${control}/partitions/demo/1`)).json();
+  await post('/faults', `maybe stallPartition ${followers[0]} demo 1`);
+  await see('#faults li', `maybe stallPartition ${followers[0]} demo 1`);
+  await button('Open a transaction').click();
+  await see('#status', `waiting for broker ${followers[0]} to copy demo-1`);
+  const size = page.viewportSize();
+  await page.setViewportSize({ width: 360, height: 800 });
+  assert.ok((await page.locator('#status').boundingBox()).width > 300, 'the status has the width of a narrow window');
+  await page.setViewportSize(size);
+  await press('Write a record');
+  await see('#others', 'Open a transaction – waiting for');
+  await checkStill('live-waiting');
+
+  await post('/reset');
+
+  await see('#status.fault', 'Open a transaction – cancelled by a reset');
+  await see('#faults', 'None.');
+  assert.deepEqual(await (await fetch(`${control}/transactions`)).json(), []);
+  await press('Create a topic');
+  await see('#records', 'Records of demo-1');
+});
+
 test('a cluster that is closed during a story leaves no files, and the page says so', { timeout: 90_000 }, async () => {
   await press('Compaction');
   jvm.stdin.end();
   await once(jvm, 'exit');
   await see('#silence', 'is closed');
+  assert.equal(await page.locator('button[aria-disabled="false"], select:enabled').count(), 0);
+  await checkLook(page, 'live-closed');
   assert.deepEqual(readdirSync(folder, { recursive: true }).filter((file) => file.endsWith('.log')), []);
 });

@@ -10,10 +10,13 @@ const CLOSED = 'The cluster or its page is closed. This is its last known state.
 const main = document.querySelector('main');
 const statusLine = document.getElementById('status');
 const silence = document.getElementById('silence');
-const waiting = new Set();
+const others = document.getElementById('others');
+// What has become of each click, by its button. The last one is shown as the status, and the others below the page.
+const reports = new Map();
+let ignored = null;
 let cluster = '';
 let lastPressed = '';
-let reportedWait = '';
+let pointedAt = '';
 let chosenPlace = '';
 let lastRequest = 0;
 let lastShown = 0;
@@ -70,7 +73,7 @@ function show(html, asked) {
   sessionStorage.setItem(cluster, shown.partition);
   update(main, wanted.content);
   revealChosen();
-  if (reportedWait) reportWait(reportedWait);
+  showReports();
   return true;
 }
 
@@ -88,41 +91,76 @@ async function refresh() {
     }
   } catch {
     warn(CLOSED);
+    // The next view that arrives enables them again.
+    main.querySelectorAll('button').forEach((button) => button.setAttribute('aria-disabled', 'true'));
+    main.querySelector('select')?.setAttribute('disabled', '');
   } finally {
     clearTimeout(timer);
   }
 }
 
-function report(text, hasFailed) {
-  const line = text.split('\n').slice(0, 3).join(' ');
-  if (statusLine.textContent !== line) statusLine.textContent = line;
-  statusLine.className = hasFailed ? 'fault' : '';
-  reportedWait = '';
+// Returns the result of a press as an element, or what its button waits for.
+function lineOf(tag, [button, { result, hasFailed }]) {
+  const awaited = main.querySelector(`button[aria-label="${CSS.escape(button)}"]`)?.dataset.awaited || 'the cluster';
+  const line = document.createElement(tag);
+  line.textContent = `${button} – ${result ?? `waiting for ${awaited}`}`.split('\n').slice(0, 3).join(' ');
+  line.className = hasFailed ? 'fault' : '';
+  return line;
 }
 
-// Says what a pressed button waits for. Each update repeats this until a result is reported.
-function reportWait(button) {
-  const shown = main.querySelector(`button[aria-label="${CSS.escape(button)}"]`);
-  report(`${button} – waiting for ${shown?.dataset.awaited || 'the cluster'}`, false);
-  reportedWait = button;
+function showReports() {
+  const all = [...reports];
+  if (all.length > 0) {
+    const last = lineOf('p', all.pop());
+    statusLine.className = last.className;
+    update(statusLine, last);
+  }
+  const list = document.createElement('ul');
+  list.append(...[...all, ...(ignored ? [ignored] : [])].map((each) => lineOf('li', each)));
+  update(others, list);
+}
+
+// Without a result, the button still waits.
+function report(button, result, hasFailed) {
+  reports.delete(button);
+  reports.set(button, { result, hasFailed });
+  showReports();
+}
+
+function isWaiting(button) {
+  return reports.has(button) && reports.get(button).result === undefined;
 }
 
 async function press(button) {
   const shown = document.getElementById('controls').dataset.cluster;
   const query = new URLSearchParams({ button, cluster: shown, partition: sessionStorage.getItem(shown) });
   lastPressed = button;
-  waiting.add(button);
-  reportWait(button);
+  ignored = null;
+  for (const earlier of reports.keys()) {
+    if (!isWaiting(earlier)) reports.delete(earlier);
+  }
+  report(button);
+  let result = 'no answer';
+  let isDone = false;
   try {
     const response = await fetch('press?' + query, { method: 'POST' });
-    const text = await response.text();
-    await refresh();
-    report(`${button} – ${text}`, !response.ok);
+    result = await response.text();
+    isDone = response.ok;
   } catch {
-    report(`${button} – no answer`, true);
-  } finally {
-    waiting.delete(button);
+    // The refresh says why.
   }
+  await refresh();
+  report(button, result, !isDone);
+}
+
+// Returns why a click does not press its button, if there is a reason.
+function reasonToIgnore(click, button) {
+  if (isWaiting(button.ariaLabel)) return 'an earlier click still waits';
+  if (button.ariaDisabled === 'true') return 'the button is not available now';
+  // A click must not press what has just taken the place of its button, such as Start that of Kill.
+  if (click.detail > 1 && button.ariaLabel !== lastPressed) return 'it was the second of a double click';
+  if (click.detail > 0 && pointedAt && button.ariaLabel !== pointedAt) return 'the button changed under the pointer';
+  return '';
 }
 
 // A state that takes long to read is read less often, to leave the processor to the test.
@@ -132,10 +170,20 @@ async function poll() {
   setTimeout(poll, Math.min(SILENCE_MS, Math.max(INTERVAL_MS, 2 * (performance.now() - start))));
 }
 
-main.addEventListener('click', (event) => {
-  const button = event.target.closest('button[aria-disabled="false"]')?.getAttribute('aria-label');
-  // The second click of a double click must not press what the first has put there, such as Start in the place of Kill.
-  if (button && (event.detail < 2 || (button === lastPressed && !waiting.has(button)))) press(button);
+document.addEventListener('pointerdown', (event) => {
+  pointedAt = event.target.closest('button')?.ariaLabel ?? '';
+});
+document.addEventListener('click', (event) => {
+  const button = event.target.closest('button');
+  if (!button && !(pointedAt && event.detail > 0)) return;
+  const reason = button ? reasonToIgnore(event, button) : 'the pointer was no longer on the button';
+  if (reason) {
+    ignored = [button?.ariaLabel ?? pointedAt, { result: `click ignored: ${reason}`, hasFailed: true }];
+    showReports();
+  } else {
+    press(button.ariaLabel);
+  }
+  pointedAt = '';
 });
 // A key that is held down presses a button only once.
 main.addEventListener('keydown', (event) => {
