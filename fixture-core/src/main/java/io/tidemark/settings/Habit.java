@@ -38,6 +38,10 @@ public enum Habit {
      *       third delivery causes it again. So a scheduled job that writes to the same table is not blamed on the listener. A value that
      *       is the current time may change with each delivery. A doubtful change, for example of a column named {@code version} or in a
      *       table named {@code audit}, is listed as not checked.
+     *   <li>If the third delivery does not cause the change, as when the stock is used up, the test fails with a question. The delivery
+     *       during the test counts as the first of the two if the repeat goes on with its change: it gives the same cell a value that
+     *       was not seen before, or moves a number or the number of rows the same way and no further. To see that, Tidemark reads the
+     *       tables at the first 15 writes and commits of the test, each of which waits up to 500 ms for a database.
      *   <li>Tidemark compares the keys and values of the records, field by field if they are JSON or a form. It ignores headers, times,
      *       and ids that are new with each delivery. A number that changes with each delivery counts only if it moves by the same step,
      *       as a balance does. If the group has got several records during the test, Tidemark may miss the difference and report only a

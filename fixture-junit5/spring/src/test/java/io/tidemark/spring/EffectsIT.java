@@ -18,6 +18,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.SpringBootTest;
@@ -39,6 +41,7 @@ import org.springframework.test.annotation.DirtiesContext;
         topics = {
             @Topic(name = "charges"),
             @Topic(name = "balances"),
+            @Topic(name = "bookings"),
             @Topic(name = "receipts"),
             @Topic(name = "redeem"),
             @Topic(name = "granted"),
@@ -71,6 +74,13 @@ class EffectsIT {
             sql.update("update customer set balance = balance - ?, version = version + 1", Integer.valueOf(amount));
         }
 
+        @KafkaListener(id = "bookings", topics = "bookings")
+        void book(String amount) {
+            sql.update(
+                    "update customer set balance = balance - ?1 where id = 2 and balance >= ?1",
+                    Integer.valueOf(amount));
+        }
+
         @KafkaListener(id = "balances", topics = "balances")
         void store(String balance) {
             sql.update("update customer set balance = ?, version = version + 1", Integer.valueOf(balance));
@@ -89,6 +99,7 @@ class EffectsIT {
     @BeforeEach
     void createACustomer() {
         sql.execute("create table if not exists customer(id int primary key, balance int, version int)");
+        sql.execute("delete from customer where id = 2");
         sql.execute("merge into customer values (1, 1155, 0)");
     }
 
@@ -103,6 +114,21 @@ class EffectsIT {
         assertThat(judgement.harms())
                 .containsExactly(
                         "A repeated delivery of charges-0 offset 0 (key 7) to group [charges] changed customer.balance from 755 to 555.");
+    }
+
+    @Test
+    void secondBookingThatLeavesTooLittleForAThirdIsAQuestion(Cluster cluster) {
+        JudgedHabits habits = JudgedHabits.on(cluster, Set.of(Habit.REDELIVERY));
+        // The habit delivers the record twice during the test.
+        sql.execute("insert into customer values (2, 700, 0)");
+        send(cluster, "bookings");
+
+        assertThat(habits.end().harms())
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "Open question: a repeated delivery of bookings-0 offset 0 (key 7) to group [bookings] changed"
+                                + " customer.balance from 300 to 100.");
     }
 
     @Test
@@ -127,10 +153,11 @@ class EffectsIT {
                 .isEqualTo(3);
     }
 
-    @Test
-    void restoringWhatTheTestHasChangedIsNoHarm(Cluster cluster) {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500})
+    void restoringWhatTheTestHasChangedIsNoHarm(int balance, Cluster cluster) {
         JudgedHabits habits = afterARecord(cluster, "balances");
-        sql.execute("update customer set balance = 0");
+        sql.update("update customer set balance = ?", balance);
 
         Judgement judgement = habits.end();
 
@@ -160,8 +187,12 @@ class EffectsIT {
 
     private JudgedHabits afterARecord(Cluster cluster, String topic) {
         JudgedHabits habits = JudgedHabits.on(cluster, Set.of(Habit.REDELIVERY));
+        send(cluster, topic);
+        return habits;
+    }
+
+    private void send(Cluster cluster, String topic) {
         long offset = kafka.send(topic, "7", "200").join().getRecordMetadata().offset();
         cluster.group(topic).awaitCommitted(topic, 0, offset + 1, Duration.ofMinutes(1));
-        return habits;
     }
 }

@@ -4,12 +4,16 @@ import io.tidemark.internal.content.secrets.SecretRule;
 import io.tidemark.internal.content.tables.Table;
 import io.tidemark.internal.content.tables.Table.Column;
 import io.tidemark.internal.habits.effects.Judgement.Kind;
+import java.math.BigDecimal;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A table without the columns that its database generates.
@@ -55,7 +59,7 @@ record ComparedRows(String name, List<Column> columns, Map<List<String>, List<St
             String count = Math.abs(added) == 1 ? "a row" : Math.abs(added) + " rows";
             return List.of(new Change(
                     Kind.DAMAGE,
-                    "table " + name,
+                    place(),
                     added > 0 ? "added " + count + " to " + name : "deleted " + count + " from " + name,
                     Names.doubtAbout(name)));
         }
@@ -71,6 +75,71 @@ record ComparedRows(String name, List<Column> columns, Map<List<String>, List<St
                         .limit(1)
                         .map(change -> change(column, change)))
                 .toList();
+    }
+
+    /**
+     * Returns the places in which the change from {@code before} to these rows goes on with an earlier change: the same cell has got a
+     * value that it never had. A number, or the number of rows, must have moved the same way before, and at least as far.
+     *
+     * @param earlier the states that were seen until {@code before}, from the one at which the earlier change began
+     */
+    Set<String> changedAgain(List<ComparedRows> earlier, ComparedRows before) {
+        List<ComparedRows> states =
+                Stream.concat(earlier.stream(), Stream.of(before, this)).toList();
+        if (rows.size() != before.rows.size()) {
+            List<String> counts = states.stream()
+                    .map(state -> Integer.toString(state.rows.size()))
+                    .toList();
+            return goesOn(counts, true) ? Set.of(place()) : Set.of();
+        }
+        if (!states.stream().allMatch(state -> state.columns.equals(columns))) {
+            return Set.of();
+        }
+        Set<String> places = new HashSet<>();
+        for (List<String> key : rows.keySet()) {
+            if (earlier.get(0).rows.containsKey(key) && before.rows.containsKey(key)) {
+                List<List<String>> history = states.stream()
+                        .map(state -> state.rows.get(key))
+                        .filter(Objects::nonNull)
+                        .toList();
+                IntStream.range(0, columns.size())
+                        .filter(index -> goesOn(
+                                history.stream().map(row -> row.get(index)).toList(),
+                                columns.get(index).isNumber()))
+                        .forEach(index -> places.add(placeOf(columns.get(index))));
+            }
+        }
+        return places;
+    }
+
+    /** Returns true if the step to the last value goes on with the change from the first value to the last but one. */
+    private static boolean goesOn(List<String> values, boolean areNumbers) {
+        String start = values.get(0);
+        String before = values.get(values.size() - 2);
+        String after = values.get(values.size() - 1);
+        if (start.equals(before) || values.indexOf(after) < values.size() - 1) {
+            return false;
+        }
+        if (!areNumbers) {
+            return true;
+        }
+        try {
+            // A sum that was NULL has begun at zero.
+            BigDecimal first = new BigDecimal(before).subtract(new BigDecimal(start.isEmpty() ? "0" : start));
+            BigDecimal again = new BigDecimal(after).subtract(new BigDecimal(before));
+            return first.signum() == again.signum()
+                    && first.abs().floatValue() >= again.abs().floatValue();
+        } catch (NumberFormatException nullOrNotFinite) {
+            return false;
+        }
+    }
+
+    private String place() {
+        return "table " + name;
+    }
+
+    private String placeOf(Column column) {
+        return "column " + name + "." + column.name();
     }
 
     /** Returns those of its rows that have one of these keys. */
@@ -102,7 +171,7 @@ record ComparedRows(String name, List<Column> columns, Map<List<String>, List<St
                         : !now.startsWith(old) && now.chars().anyMatch(Character::isDigit));
         return new Change(
                 Kind.DAMAGE,
-                "column " + place,
+                placeOf(column),
                 "changed " + place + (isShown ? " from " + old + " to " + now : ""),
                 Names.isBookkeeping(column.name())
                         ? change.doubt()

@@ -16,11 +16,12 @@ import io.tidemark.settings.Habit;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
-import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,37 +31,57 @@ final class Comparison {
     /** For what a listener has begun without waiting for it, such as a send. */
     private static final long LINGER_MS = 500;
 
+    /** The wait without a delivery goes back no further into the test. */
+    private static final long MOST_IDLE_MS = 30_000;
+
+    private static final String QUESTION =
+            "Is it right that the same record does this twice? If so, annotate the test with"
+                    + " @WithoutHabits(Habit.REDELIVERY).";
+
     private static final int LONGEST_KEY = 40;
 
     private final Cluster cluster;
     private final JudgedCluster shared;
     private final Databases databases;
+    private final EarlierRows earlierRows;
     private final Judgement judgement;
     private final Delivery delivery;
     private final When startOfTest;
     private When lastLook;
     private List<Write> lastWrites = List.of();
 
-    Comparison(Cluster cluster, Databases databases, Judgement judgement, Delivery delivery, When startOfTest) {
+    Comparison(
+            Cluster cluster,
+            Databases databases,
+            EarlierRows earlierRows,
+            Judgement judgement,
+            Delivery delivery,
+            When startOfTest) {
         this.startOfTest = startOfTest;
         this.cluster = cluster;
         this.shared = JudgedCluster.of(cluster);
         this.databases = databases;
+        this.earlierRows = earlierRows;
         this.judgement = judgement;
         this.delivery = delivery;
         this.lastLook = ClusterAccount.now(cluster);
     }
 
-    /** Returns false if the group has not handled the record again. */
+    /** Returns false if the group has not handled the record again each time. */
     boolean run(PartitionState partition, ReplicaRecord record) {
         int tests = shared.begunTests.get();
         changesAfter(LINGER_MS);
         When start = lastLook;
+        When inTest = firstDeliveryOf(record);
+        Map<String, ComparedRows> tablesAtStart = databases.tables();
         Optional<FirstDelivery> original = FirstDelivery.of(cluster, startOfTest, delivery, record.offset());
         List<Write> firstWrites;
         Map<String, Change> first;
         Map<String, Change> second;
+        Set<String> asInTest;
+        long sinceTestMs;
         boolean isKnown;
+        boolean isHandled = true;
         try (LostCommit commit = new LostCommit(cluster, delivery.groupId(), partition, record.offset())) {
             if (!commit.deliverAgain()) {
                 return false;
@@ -68,36 +89,45 @@ final class Comparison {
             judgement.met().add(Habit.REDELIVERY);
             first = changesAfter(LINGER_MS);
             firstWrites = lastWrites;
+            asInTest = earlierRows.changedAgain(inTest, tablesAtStart, databases.tables());
+            sinceTestMs = Math.min(MOST_IDLE_MS, earlierRows.lookBefore(inTest).msUntil(lastLook));
             Map<String, Change> suspected = differentAnswers(original, firstWrites, firstWrites);
             isKnown = Stream.concat(first.values().stream(), suspected.values().stream())
                     .allMatch(change -> !change.doubt().isEmpty() || shared.confirmed.contains(idOf(change)));
+            second = first;
             // Only one more answer tells a difference from a value that is generated anew.
-            boolean comesTwice = !isKnown || !suspected.isEmpty();
-            if (comesTwice && !commit.deliverAgain()) {
-                return false;
+            if (!isKnown || !suspected.isEmpty()) {
+                // A listener that finds no stock left may fail instead of committing.
+                isHandled = commit.deliverAgain();
+                Map<String, Change> changes = changesAfter(LINGER_MS);
+                second = isHandled ? changes : Map.of();
             }
-            second = comesTwice ? changesAfter(LINGER_MS) : first;
         }
         List<Write> secondWrites = lastWrites;
-        // A periodic writer that has hit both deliveries also hits a time as long as both.
-        Map<String, Change> idle = isKnown || Collections.disjoint(first.keySet(), second.keySet())
-                ? Map.of()
-                : changesAfter(start.msUntil(lastLook) - lastLook.msUntil(ClusterAccount.now(cluster)));
+        Set<String> twice = new HashSet<>(first.keySet());
+        twice.retainAll(second.keySet());
+        asInTest.removeIf(place -> twice.contains(place)
+                || !first.containsKey(place)
+                || !first.get(place).doubt().isEmpty());
+        // A periodic writer that has hit two deliveries also hits a time as long as both.
+        long idleMs = Math.max(
+                isKnown || twice.isEmpty() ? 0 : start.msUntil(lastLook), asInTest.isEmpty() ? 0 : sinceTestMs);
+        Map<String, Change> idle =
+                idleMs == 0 ? Map.of() : changesAfter(idleMs - lastLook.msUntil(ClusterAccount.now(cluster)));
         first.putAll(differentAnswers(original, firstWrites, secondWrites));
         // A writer that has hit both deliveries may have ended before the idle time, as another test does.
         boolean needsThird = !isKnown
                 && first.values().stream()
                         .anyMatch(change -> change.kind() != Kind.DUPLICATE
                                 && change.doubt().isEmpty()
-                                && second.containsKey(change.place())
+                                && twice.contains(change.place())
                                 && !idle.containsKey(change.place()));
         Map<String, Change> third = second;
         if (needsThird) {
             try (LostCommit commit = new LostCommit(cluster, delivery.groupId(), partition, record.offset())) {
-                if (!commit.deliverAgain()) {
-                    return false;
-                }
-                third = changesAfter(LINGER_MS);
+                isHandled = commit.deliverAgain();
+                Map<String, Change> changes = changesAfter(LINGER_MS);
+                third = isHandled ? changes : Map.of();
             }
         }
         for (Change change : first.values()) {
@@ -108,14 +138,28 @@ final class Comparison {
                 doubt = "a table could not be read again";
             } else if (idle.containsKey(change.place())) {
                 doubt = "it also changes without a delivery";
-            } else if (!second.containsKey(change.place())) {
+            } else if (!twice.contains(change.place()) && !asInTest.contains(change.place())) {
                 doubt = "one more delivery did not, so the listener may have restored what the test had changed";
-            } else if (!third.containsKey(change.place())) {
-                doubt = "a delivery after a pause did not, so it may be the work of somebody else";
             }
-            report(record, change, doubt);
+            report(
+                    record,
+                    change,
+                    doubt,
+                    change.kind() == Kind.DUPLICATE
+                            || (twice.contains(change.place()) && third.containsKey(change.place())));
         }
-        return true;
+        return isHandled;
+    }
+
+    private When firstDeliveryOf(ReplicaRecord record) {
+        return ClusterAccount.of(cluster).deliveries().stream()
+                .filter(each -> startOfTest.isBefore(each.when())
+                        && each.groupId().equals(delivery.groupId())
+                        && each.partition().equals(delivery.partition())
+                        && each.covers(record.offset()))
+                .findFirst()
+                .orElse(delivery)
+                .when();
     }
 
     /** Returns changes that take the place of those which only count the records. */
@@ -139,7 +183,8 @@ final class Comparison {
         return "topic " + topic;
     }
 
-    private void report(ReplicaRecord record, Change change, String doubt) {
+    /** @param isConfirmed false if two deliveries in a row have caused the change, and the next one has not */
+    private void report(ReplicaRecord record, Change change, String doubt, boolean isConfirmed) {
         String key = ReplicaRecords.exactKey(record);
         String what = "delivery of " + delivery.partition() + " offset " + record.offset()
                 + (key != null && !key.isEmpty()
@@ -151,7 +196,14 @@ final class Comparison {
                         delivery.clientId(),
                         delivery.groupId(),
                         delivery.partition().topic());
-        if (doubt.isEmpty()) {
+        if (doubt.isEmpty() && !isConfirmed) {
+            judgement.add(
+                    "Open question: a repeated " + what + " " + change.text()
+                            + ". Two deliveries in a row have made such a"
+                            + " change, and a wait without a delivery has not. The next delivery has not either, perhaps"
+                            + " because it has met a limit, such as an empty stock. " + QUESTION,
+                    new Finding(change.kind(), subject, cureOf(change.kind())));
+        } else if (doubt.isEmpty()) {
             shared.confirmed.add(idOf(change));
             judgement.add(
                     "A repeated " + what + " " + change.text() + ".",

@@ -24,12 +24,30 @@ final class Databases {
 
     private final Map<String, DataSource> sources;
     private final Set<String> gaps;
+    private final long readMs;
     private Map<String, ComparedRows> last = Map.of();
     private boolean hasLostATable;
 
     Databases(Map<String, DataSource> sources, Set<String> gaps) {
+        this(sources, gaps, TimeUnit.SECONDS.toMillis(READ_SECONDS));
+    }
+
+    private Databases(Map<String, DataSource> sources, Set<String> gaps, long readMs) {
         this.sources = new TreeMap<>(sources);
         this.gaps = gaps;
+        this.readMs = readMs;
+    }
+
+    /** Returns the tables of all databases; none if one of these cannot be read in this time. */
+    static Map<String, ComparedRows> readOnce(Map<String, DataSource> sources, long readMs) {
+        Databases once = new Databases(sources, new LinkedHashSet<>(), readMs);
+        once.changes();
+        return once.sources.size() == sources.size() ? once.last : Map.of();
+    }
+
+    /** Returns the tables as the last call of {@link #changes} has read them. */
+    Map<String, ComparedRows> tables() {
+        return last;
     }
 
     /** Returns what has changed since the last call. */
@@ -70,7 +88,7 @@ final class Databases {
         thread.setDaemon(true);
         thread.start();
         try {
-            Map<String, ComparedRows> tables = Wait.get(reading, READ_SECONDS, TimeUnit.SECONDS);
+            Map<String, ComparedRows> tables = Wait.get(reading, readMs, TimeUnit.MILLISECONDS);
             gaps.addAll(leftOut);
             return tables;
         } catch (ExecutionException e) {

@@ -63,7 +63,9 @@ public final class JudgedHabits implements AutoCloseable {
     public void close() {
         if (!isClosed.getAndSet(true)) {
             shared.runningTests.decrementAndGet();
-            habits.close();
+            try (Redeliveries unused = redeliveries) {
+                habits.close();
+            }
         }
     }
 }

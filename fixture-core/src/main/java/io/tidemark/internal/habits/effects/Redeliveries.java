@@ -28,7 +28,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Chooses the records that come again after a test: for each group and topic of the application, the last one. */
-final class Redeliveries {
+final class Redeliveries implements AutoCloseable {
     /** No comparison begins later. */
     private static final long MOST_MS = 30_000;
 
@@ -43,6 +43,7 @@ final class Redeliveries {
     private final When start;
     private final Judgement judgement;
     private final Set<String> unreadTables = new LinkedHashSet<>();
+    private final EarlierRows earlierRows;
     private Application application;
     private Databases databases;
     private When end;
@@ -56,9 +57,16 @@ final class Redeliveries {
         this.databases = new Databases(application.databases(), unreadTables);
         this.end = start;
         databases.changes();
+        this.earlierRows = new EarlierRows(cluster, application.databases(), databases.tables());
+    }
+
+    @Override
+    public void close() {
+        earlierRows.close();
     }
 
     void judge() {
+        earlierRows.close();
         end = ClusterAccount.now(cluster);
         if (!application.equals(JudgedCluster.of(cluster).application)) {
             // Some runners prepare Spring's context after the test has begun.
@@ -99,7 +107,7 @@ final class Redeliveries {
                     Optional<ReplicaRecord> last = isInTurn(delivery) ? awaitCommit(delivery) : Optional.empty();
                     int effects = confirmedEffects();
                     if (last.isPresent()
-                            && !new Comparison(cluster, databases, judgement, delivery, start)
+                            && !new Comparison(cluster, databases, earlierRows, judgement, delivery, start)
                                     .run(stateOf(delivery).orElseThrow(), last.get())) {
                         leaveOut(delivery, "it did not fetch and commit the record again in time");
                     } else if (last.isPresent() && confirmedEffects() == effects) {

@@ -8,7 +8,9 @@
  *
  * <p>A change is a harm only if two deliveries in a row cause it, an equally long time with a rebalance and without a delivery
  * does not, and one more delivery does again ({@code Comparison}). The first rule clears a listener that restores what the test has
- * changed, and the others clear background writers. Records are also compared with the answer to the first delivery ({@code FirstDelivery}).
+ * changed, and the others clear background writers. If the last delivery does not, as when the stock is used up, the change is a
+ * question, which also fails the test. For that, the delivery during the test counts as one of the two if {@code EarlierRows} shows that
+ * the repeat has gone on with its change. Records are also compared with the answer to the first delivery ({@code FirstDelivery}).
  *
  * <p>No record names its cause. If a group has got several records during the test, everything that was written since the first
  * delivery of the last one counts as the first answer. That can hide a different answer, which is then reported as a duplicate. So

@@ -175,7 +175,7 @@ class RedeliveriesIT {
     }
 
     @Test
-    void changeThatDoesNotReturnAfterAPauseIsNoHarm() {
+    void changeThatDoesNotReturnAfterAPauseIsAQuestion() {
         Consumer<String, String> billing = consumer("classic");
         AtomicInteger left = new AtomicInteger(-1);
         onOrder(
@@ -194,8 +194,11 @@ class RedeliveriesIT {
 
         Judgement judgement = habits.end();
 
-        assertThat(judgement.harms()).isEmpty();
-        assertThat(judgement.of(Kind.GAP)).anyMatch(gap -> gap.contains("a delivery after a pause did not"));
+        assertThat(judgement.harms())
+                .singleElement()
+                .asString()
+                .startsWith("Open question: ")
+                .contains("it wrote to refused", "@WithoutHabits(Habit.REDELIVERY)");
     }
 
     @Test
