@@ -10,11 +10,16 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the effects of one input in one place with those of its twin, and its repeats with each other. */
 final class TwinComparison {
+    /** The header by which a receiver of Standard Webhooks drops a repeat. */
+    private static final String KEY_OF_A_WEBHOOK = "webhook-id";
+
     private final PerInput rule;
     private final Contents contents;
     private final Place place;
@@ -160,8 +165,14 @@ final class TwinComparison {
             }
         }
         List<String> otherIds = rule.isShared(effect) || rule.isShared(first) ? List.of() : headersWithNewIds(effect);
+        List<String> otherTimes = rule.isShared(effect) || rule.isShared(first) || hasSameKey(effect, first)
+                ? List.of()
+                : fieldsWithNewTimes(effect).stream()
+                        .filter(path -> !differing.contains(path))
+                        .toList();
         if (rule.allowsRepeats()) {
             otherIds.forEach(name -> askAboutRepeat("header " + name));
+            otherTimes.forEach(this::askAboutRepeat);
         }
         if (!rule.allowsRepeats() && isOneMore) {
             onForbiddenRepeat(
@@ -170,7 +181,8 @@ final class TwinComparison {
                     differing.stream()
                             .filter(path -> !contents.isOfEnvelope(path))
                             .toList(),
-                    otherIds);
+                    otherIds,
+                    otherTimes);
         }
     }
 
@@ -178,13 +190,16 @@ final class TwinComparison {
      * Adds a repeat with the line that allows it. That line covers only an equal repeat, or one that has the same key and differs in
      * what describes its attempt. Each other difference is a question of its own.
      */
-    private void onForbiddenRepeat(Effect effect, Effect first, List<String> differing, List<String> otherIds) {
+    private void onForbiddenRepeat(
+            Effect effect, Effect first, List<String> differing, List<String> otherIds, List<String> otherTimes) {
         Optional<String> key = contents.sharedKey(effect, first, sample.number());
-        Optional<String> header = sharedHeader(effect, first);
+        Optional<String> header = sharedHeaders(effect, first).findFirst();
         Doubt doubt = doubts.ofRepeat(kindOf(effect), key.orElse(""), differing);
         if (doubt != null && key.isEmpty() && header.isPresent()) {
             String name = doubt.difference() + " with the same header " + header.get();
-            doubt = otherIds.isEmpty() || doubts.mayBeLog() ? doubt.narrowedTo(name) : doubt.named(name);
+            doubt = (otherIds.isEmpty() && otherTimes.isEmpty()) || doubts.mayBeLog()
+                    ? doubt.narrowedTo(name)
+                    : doubt.named(name);
         }
         add(Damage.DUPLICATED, "", count(), doubt);
         if (doubt != null && !doubts.mayBeLog()) {
@@ -192,6 +207,7 @@ final class TwinComparison {
             Predicate<String> matters = name -> (key.isEmpty() && header.isEmpty()) || !Doubts.describesAttempt(name);
             differing.stream().filter(matters.and(path -> key.isPresent())).forEach(this::askAboutRepeat);
             otherIds.stream().filter(matters).forEach(name -> askAboutRepeat("header " + name));
+            otherTimes.stream().filter(path -> header.isEmpty()).forEach(this::askAboutRepeat);
         }
     }
 
@@ -203,34 +219,50 @@ final class TwinComparison {
                 doubts.ofUnequalRepeat(path, true));
     }
 
-    /** Returns a header that has an id of the input alone, and is equal in both requests. */
-    private Optional<String> sharedHeader(Effect repeat, Effect first) {
+    /** Returns true if both requests have the same idempotency key, in a field or in a header. */
+    private boolean hasSameKey(Effect repeat, Effect first) {
+        return contents.sharedKey(repeat, first, sample.number()).isPresent()
+                || sharedHeaders(repeat, first)
+                        .anyMatch(name -> Names.isIdempotencyKey(name) || name.equals(KEY_OF_A_WEBHOOK));
+    }
+
+    /** Returns the headers that have an id of the input alone, and are equal in both requests. */
+    private Stream<String> sharedHeaders(Effect repeat, Effect first) {
         return first.ids().entrySet().stream()
                 .filter(id -> id.getValue().equals(repeat.ids().get(id.getKey()))
                         && twin.effects().stream()
                                 .noneMatch(usual -> usual.ids().containsValue(id.getValue())))
                 .map(Map.Entry::getKey)
-                .min(Comparator.naturalOrder());
+                .sorted();
     }
 
     /** Returns the headers in which requests like this one have more ids than the twin has requests. */
     private List<String> headersWithNewIds(Effect repeat) {
-        List<Effect> alike = own.stream()
-                .filter(other -> contents.differences(repeat, sample.number(), other, sample.number())
-                        .isEmpty())
-                .toList();
-        long usual =
-                twin.effects().stream().filter(other -> isLike(repeat, other)).count();
-        return alike.stream()
+        return effectsLike(repeat)
                 .flatMap(effect -> effect.ids().keySet().stream())
                 .distinct()
                 .sorted()
-                .filter(header -> alike.stream()
-                                .map(effect -> effect.ids().get(header))
-                                .distinct()
-                                .count()
-                        > usual)
+                .filter(header -> hasNewValue(repeat, effect -> effect.ids().get(header)))
                 .toList();
+    }
+
+    /** Returns the fields in which requests like this one have more times than the twin has requests. A time series keeps each. */
+    private List<String> fieldsWithNewTimes(Effect repeat) {
+        return contents.with(Contents.Role.TIME, Contents.Role.VARYING).stream()
+                .filter(path -> place.kind() == Place.Kind.REQUESTS
+                        && repeat.valuesAt(path).stream().anyMatch(times::isTime)
+                        && hasNewValue(repeat, effect -> effect.valuesAt(path)))
+                .toList();
+    }
+
+    private boolean hasNewValue(Effect repeat, Function<Effect, @Nullable Object> value) {
+        return effectsLike(repeat).map(value).distinct().count()
+                > twin.effects().stream().filter(other -> isLike(repeat, other)).count();
+    }
+
+    private Stream<Effect> effectsLike(Effect repeat) {
+        return own.stream().filter(other -> contents.differences(repeat, sample.number(), other, sample.number())
+                .isEmpty());
     }
 
     /** Returns what tells an effect from the other ones of its input, so that a waiver for a query does not cover a mutation. */

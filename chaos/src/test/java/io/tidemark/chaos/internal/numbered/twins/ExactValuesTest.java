@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests harm that a right sum, a tolerance or a generated value could hide, beside correct applications that look alike. */
 class ExactValuesTest extends Scripted {
     private static final String HOOKS = "api POST /hooks";
+    private static final String OTHER_TIME = "repeats at api POST /hooks with another v.timestamp";
 
     private final Map<String, BigDecimal> balances = new HashMap<>();
     private float single;
@@ -253,6 +254,79 @@ class ExactValuesTest extends Scripted {
         assertThat(findings()).isEmpty();
         assertThat(differences())
                 .isEqualTo(isAsked ? List.of("repeats at api POST /hooks with another v.voucher") : List.of());
+    }
+
+    @Test
+    void serviceThatMayGetRepeatsIsAskedAboutAnotherTime() {
+        allowances = new Allowances(Set.of(), Set.of(HOOKS), false, false);
+        learn(n -> post(point(n), Map.of("order-id", "id-" + n)));
+        trial(0, -1);
+
+        assertThat(findings()).isEmpty();
+        assertThat(differences()).containsExactly(OTHER_TIME);
+        allowing(OTHER_TIME);
+        assertThat(differences()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lineForARepeatDoesNotCoverAnotherTime(boolean mayOnlyRead) {
+        traits.put(HOOKS, mayOnlyRead ? Set.of(Place.Trait.ANSWERED_WITH_200) : Set.of());
+        learn(n -> post(point(n), Map.of()));
+        allowing((mayOnlyRead ? "" : "equal ") + "repeats at api POST /hooks");
+        trial(0, -1);
+
+        assertThat(findings()).isEmpty();
+        assertThat(differences()).containsExactly(OTHER_TIME);
+    }
+
+    @Test
+    void timeMayDifferBesideTheHeaderThatTheLineNames() {
+        traits.put(HOOKS, Set.of(Place.Trait.ANSWERED_WITH_200));
+        learn(n -> post(point(n), Map.of("order-id", "id-" + n)));
+        trial(0, -1);
+        String line = "repeats at api POST /hooks with the same header order-id";
+
+        allowing("repeats at api POST /hooks");
+        assertThat(differences()).containsExactly(line);
+        allowing(line);
+        assertThat(differences()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"field", "x-idempotency-key", "webhook-id"})
+    void timeMayDifferBesideTheSameIdempotencyKey(String key) {
+        allowances = new Allowances(Set.of(), Set.of(HOOKS), false, false);
+        learn(n -> post(
+                point(n).replace("order", key.equals("field") ? "idempotency_key" : "order"),
+                key.equals("field") ? Map.of() : Map.of(key, "id-" + n)));
+
+        assertThat(trial(0, -1)).isEmpty();
+        assertThat(differences()).isEmpty();
+    }
+
+    @Test
+    void equalRequestsOfOneInputMayEachKeepTheirOwnTime() {
+        allowances = new Allowances(Set.of(), Set.of(HOOKS), false, false);
+        Map<Long, List<String>> points = new HashMap<>();
+        learn(n -> points.computeIfAbsent(n, first -> List.of(point(n), point(n)))
+                .forEach(point -> post(point, Map.of())));
+
+        assertThat(trial(0, -1)).isEmpty();
+        assertThat(differences()).isEmpty();
+    }
+
+    @Test
+    void repeatedRecordMayHaveAnotherTime() {
+        allowances = new Allowances(Set.of(), Set.of(), true, false);
+        learn(n -> append("points topic", point(n)));
+
+        assertThat(trial(0, -1)).isEmpty();
+        assertThat(differences()).isEmpty();
+    }
+
+    private String point(long number) {
+        return "{\"order\": " + number + ", \"timestamp\": " + ++nowMs + "}";
     }
 
     private String newId() {
