@@ -387,7 +387,8 @@ public final class ExactlyOnce {
      * a question of its own. These differences need no answer:
      *
      * <ul>
-     *   <li>the current time, and the headers of tracing, such as {@code traceparent};
+     *   <li>the headers of tracing, such as {@code traceparent};
+     *   <li>the current time, if both requests have the same idempotency key, or the same header that the line names;
      *   <li>fields that describe one attempt, such as {@code trace_id} or {@code X-Request-Id}, if the line names a key or a header that
      *       stays the same.
      * </ul>
@@ -778,7 +779,8 @@ public final class ExactlyOnce {
      * <p>Without a description of the output, the run leaves these out, and the report lists them:
      *
      * <ul>
-     *   <li>The current time, also in a repeat. The value advances with the clock.
+     *   <li>The current time, also in a repeated record or row. The value advances with the clock. In a repeated request, another time
+     *       is a question unless the idempotency key is the same, because a time series would get two points.
      *   <li>Ids that the database generates. The schema declares them as generated.
      *   <li>Gaps in a sequence, such as JPA's ids. Tidemark recognizes a sequence if its values rise by a fixed increment that is not
      *       the amount in the input. If all inputs have the same amount, it also recognizes values that are the keys of their inputs'
@@ -830,7 +832,7 @@ public final class ExactlyOnce {
 
     /**
      * Runs the test and returns its verdict. On return all instances are stopped. Faults that the script does not heal
-     * stay active until the end of the run.
+     * stay active until the end of the run. A test that never looks at the verdict fails at its end.
      *
      * <p>The verdict does not hold while a question is open. A question is open for each write that was neither compared nor allowed,
      * and for each difference that only the owner of the application can judge.
@@ -884,14 +886,16 @@ public final class ExactlyOnce {
             throw new IllegalStateException("closingWindows() sets the timestamps of records, so it needs from(topic)");
         }
 
+        ExactlyOnceVerdict verdict;
         try (RunScope scope = new RunScope(cluster, true);
                 VerdictRun run = new VerdictRun(description(made, scope))) {
             run.begin();
             if (script != null) {
                 script.play(new ExactlyOnceRun(cluster, run));
             }
-            return new ExactlyOnceVerdict(run.finish(ReportFiles.currentTest()));
+            verdict = new ExactlyOnceVerdict(run.finish(ReportFiles.currentTest()));
         }
+        return UnreadVerdicts.watch(cluster, verdict, ExactlyOnceVerdict::wasRead);
     }
 
     private boolean isDescribed() {

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The result of a run of {@link ExactlyOnce}.
+ * The result of a run of {@link ExactlyOnce}. A test that calls none of its methods fails at its end.
  *
  * <pre>{@code
  * verdict.assertHolds();
@@ -22,30 +22,40 @@ import java.util.Optional;
  */
 @ApiStatus.Stable
 public final class ExactlyOnceVerdict {
-    final Report result;
+    private final Report result;
+    private volatile boolean wasRead;
 
     ExactlyOnceVerdict(Report result) {
         this.result = result;
     }
 
+    Report result() {
+        wasRead = true;
+        return result;
+    }
+
+    boolean wasRead() {
+        return wasRead;
+    }
+
     /** Returns the seed and the numbers of input and output records, then what was tried and what was not. */
     public String summary() {
-        return RecordText.legible(ReportText.summary(result));
+        return RecordText.legible(ReportText.summary(result()));
     }
 
     /** Returns how often an instance of the application was killed. */
     public int kills() {
-        return result.kills();
+        return result().kills();
     }
 
     /** Returns how many of the kills interrupted work in progress: the instance was at a step of processing records. */
     public int killsAtWork() {
-        return result.killsAtWork();
+        return result().killsAtWork();
     }
 
     /** Returns the input records whose outcome is unknown, and what the run has not shown, one line each. */
     public List<String> unknown() {
-        return List.copyOf(ReportText.unknown(result));
+        return List.copyOf(ReportText.unknown(result()));
     }
 
     /**
@@ -53,17 +63,17 @@ public final class ExactlyOnceVerdict {
      * the output or the run had to end early, INDETERMINATE if the outcome of an input record is unknown, and HOLDS otherwise.
      */
     public Conclusion conclusion() {
-        return result.conclusion();
+        return result().conclusion();
     }
 
     /** Returns the page of this verdict; empty if none was written, as with {@code tidemark.evidence.directory=off}. */
     public Optional<Path> page() {
-        return Optional.of(result.page()).filter(page -> !page.isEmpty()).map(page -> Path.of(URI.create(page)));
+        return Optional.of(result().page()).filter(page -> !page.isEmpty()).map(page -> Path.of(URI.create(page)));
     }
 
     /** Returns what only the owner of the application can judge, and the test has not allowed. */
     public List<OpenQuestion> questions() {
-        return result.questions().stream()
+        return result().questions().stream()
                 .map(one -> new OpenQuestion(one.seen(), one.text(), one.difference()))
                 .toList();
     }
@@ -75,7 +85,7 @@ public final class ExactlyOnceVerdict {
 
     /** Returns all violations of exactly-once processing. */
     public List<Finding> findings() {
-        return result.violations().stream()
+        return result().violations().stream()
                 .map(one -> new Finding(Kind.valueOf(one.damage().name()), one.number(), one.key(), one.evidence()))
                 .toList();
     }
@@ -94,8 +104,8 @@ public final class ExactlyOnceVerdict {
      *     lines, and leaves the rest to the page. Without a page, it contains {@link #report()}
      */
     public ExactlyOnceVerdict assertHolds() {
-        if (!result.passes()) {
-            throw new AssertionError(VerdictView.failure(result));
+        if (!result().passes()) {
+            throw new AssertionError(VerdictView.failure(result()));
         }
         return this;
     }
@@ -104,7 +114,7 @@ public final class ExactlyOnceVerdict {
      * Returns the conclusion, each cause with its evidence and its trials, and what was tried.
      */
     public String report() {
-        return ReportText.details(result);
+        return ReportText.details(result());
     }
 
     @Override

@@ -126,7 +126,7 @@ public final class KillTest {
     }
 
     /**
-     * Repeats the test with all kills, and returns what they led to.
+     * Repeats the test with all kills, and returns what they led to. A test that never looks at the result fails at its end.
      *
      * @throws Exception if the test fails without a kill
      */
@@ -152,7 +152,8 @@ public final class KillTest {
         } finally {
             threads.shutdownNow();
         }
-        return new KillVerdict(runs.publish(), findings.values());
+        return UnreadVerdicts.watch(
+                clusters.get(0), new KillVerdict(runs.publish(), findings.values()), KillVerdict::wasRead);
     }
 
     /** Plays the runs that no other thread has taken, and returns the findings by the order in which their runs began. */

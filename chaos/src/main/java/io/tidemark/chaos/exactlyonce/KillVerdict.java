@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The result of a {@link KillTest}.
+ * The result of a {@link KillTest}. A test that calls none of its methods fails at its end.
  *
  * <pre>{@code
  * verdict.assertHolds();
@@ -23,15 +23,25 @@ import java.util.stream.Stream;
 public final class KillVerdict {
     private final Report result;
     private final List<AssertionError> findings;
+    private volatile boolean wasRead;
 
     KillVerdict(Report result, Collection<AssertionError> findings) {
         this.result = result;
         this.findings = List.copyOf(findings);
     }
 
+    private Report result() {
+        wasRead = true;
+        return result;
+    }
+
+    boolean wasRead() {
+        return wasRead;
+    }
+
     /** Returns the kills that were tried, for example {@code killed after OFFSET_COMMIT 1}. */
     public List<String> kills() {
-        return result.trials().stream()
+        return result().trials().stream()
                 .filter(TrialResult::wasInjected)
                 .map(TrialResult::name)
                 .toList();
@@ -39,14 +49,15 @@ public final class KillVerdict {
 
     /** Returns the failures of the test, in the order of the kills that led to them. */
     public List<AssertionError> findings() {
+        wasRead = true;
         return findings;
     }
 
     /** Returns the kills that were not tried, with the reasons. */
     public List<String> leftOut() {
         return Stream.concat(
-                        result.gaps(Gap.Kind.NOT_TRIED).stream().map(Gap::why),
-                        result.gaps(Gap.Kind.NOT_SHOWN).stream().map(gap -> "nothing shown: " + gap.why()))
+                        result().gaps(Gap.Kind.NOT_TRIED).stream().map(Gap::why),
+                        result().gaps(Gap.Kind.NOT_SHOWN).stream().map(gap -> "nothing shown: " + gap.why()))
                 .toList();
     }
 
@@ -63,7 +74,7 @@ public final class KillVerdict {
             findings.forEach(failure::addSuppressed);
             throw failure;
         }
-        if (!result.passes()) {
+        if (!result().passes()) {
             throw new AssertionError("\nExpecting the application to be put to the test, but:\n\n" + report());
         }
         return this;
@@ -81,12 +92,12 @@ public final class KillVerdict {
         leftOut().forEach(reason -> text.append("  left out: ").append(reason).append('\n'));
         return Redaction.inMessage(text.toString())
                 + Stream.of(ClientFault.values())
-                        .filter(kind -> result.trials().stream()
+                        .filter(kind -> result().trials().stream()
                                 .noneMatch(trial ->
                                         trial.wasInjected() && trial.label().kind() == kind))
                         .map(ClientFault::name)
                         .collect(Collectors.joining(", ", "  not tried: ", "\n"))
-                + (result.page().isEmpty() ? "" : "  page: " + result.page() + "\n");
+                + (result().page().isEmpty() ? "" : "  page: " + result().page() + "\n");
     }
 
     @Override

@@ -224,6 +224,6 @@ class EveryCauseIT extends Bookshop {
     }
 
     private static Report reportOf(ExactlyOnceVerdict verdict) {
-        return verdict.result;
+        return verdict.result();
     }
 }

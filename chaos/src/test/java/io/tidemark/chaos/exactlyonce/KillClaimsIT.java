@@ -117,23 +117,26 @@ class KillClaimsIT {
     /** Plays only the run without a kill. The application repeats its bill after the test has asserted that there is one. */
     private void billTwice(Executable restOfTest) throws Exception {
         CountDownLatch asserted = new CountDownLatch(1);
-        KillTest.on(cluster).timeLimit(Duration.ofNanos(1)).verdict(application -> {
-            order("order-0");
-            KillTestIT.start(application, started -> {
-                Consumer<String, String> consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
-                Producer<String, String> producer = started.producer(Map.of());
-                while (!started.isOver()) {
-                    for (ConsumerRecord<String, String> order : started.poll(consumer)) {
-                        producer.send(started.processed(order)).get();
-                        asserted.await();
-                        producer.send(started.processed(order)).get();
-                    }
-                }
-            });
-            assertThat(cluster.topic("bills")).eventually().hasValues("order-0");
-            asserted.countDown();
-            assertDoesNotThrow(restOfTest);
-        });
+        KillVerdict verdict = KillTest.on(cluster)
+                .timeLimit(Duration.ofNanos(1))
+                .verdict(application -> {
+                    order("order-0");
+                    KillTestIT.start(application, started -> {
+                        Consumer<String, String> consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
+                        Producer<String, String> producer = started.producer(Map.of());
+                        while (!started.isOver()) {
+                            for (ConsumerRecord<String, String> order : started.poll(consumer)) {
+                                producer.send(started.processed(order)).get();
+                                asserted.await();
+                                producer.send(started.processed(order)).get();
+                            }
+                        }
+                    });
+                    assertThat(cluster.topic("bills")).eventually().hasValues("order-0");
+                    asserted.countDown();
+                    assertDoesNotThrow(restOfTest);
+                });
+        assertThat(verdict.findings()).isEmpty();
     }
 
     @Test

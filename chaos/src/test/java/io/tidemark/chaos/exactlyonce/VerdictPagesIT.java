@@ -114,7 +114,7 @@ class VerdictPagesIT extends Bookshop {
                     });
                 });
 
-        test.verdict();
+        test.verify();
 
         assertThat(consumers).hasSizeGreaterThan(1);
         await("the end of the heartbeat threads").until(() -> Thread.getAllStackTraces().keySet().stream()

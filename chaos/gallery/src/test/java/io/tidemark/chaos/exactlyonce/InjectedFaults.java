@@ -10,7 +10,7 @@ public final class InjectedFaults {
 
     /** Returns the kind of fault of each trial that was injected. */
     public static List<ClientFault> in(ExactlyOnceVerdict verdict) {
-        return verdict.result.trials().stream()
+        return verdict.result().trials().stream()
                 .filter(TrialResult::wasInjected)
                 .map(trial -> trial.label().kind())
                 .toList();

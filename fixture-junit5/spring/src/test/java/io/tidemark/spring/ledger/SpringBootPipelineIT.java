@@ -93,7 +93,7 @@ class SpringBootPipelineIT {
     @KafkaCluster(topics = @Topic(name = "orders"))
     void restartsAContextWhoseListenerHasStopped(Cluster cluster) throws Exception {
         AtomicInteger starts = new AtomicInteger();
-        KillTest.on(cluster).timeLimit(Duration.ZERO).verdict(application -> {
+        KillVerdict verdict = KillTest.on(cluster).timeLimit(Duration.ZERO).verdict(application -> {
             application.startPipeline(instance -> {
                 String withoutTables = starts.incrementAndGet() == 1 ? ";SCHEMA=INFORMATION_SCHEMA" : "";
                 return SpringBootPipeline.of(LedgerApplication.class, "spring.datasource.url=" + url + withoutTables)
@@ -102,6 +102,7 @@ class SpringBootPipelineIT {
             book(cluster);
         });
 
+        assertThat(verdict.findings()).isEmpty();
         assertThat(starts).hasValue(2);
     }
 
