@@ -242,10 +242,10 @@
   <profiles>
     <profile>
       <!-- mvn -q -Psimulate -pl broker -am: simulates clusters with one seed after another, without end.
-           For an hour:                -Dtidemark.simulation.seconds=3600, with MAVEN_OPTS=-XX:TieredStopAtLevel=4
-           A range of seeds:           -Dtidemark.simulation.from=1000 -Dtidemark.simulation.seeds=500
-           With chosen features:       -Dtidemark.simulation.run=42+COMPACTION+SLOW_DISK
-           One seed, with all events:  -Dtidemark.simulation.seed=42 -Dtidemark.simulation.trace=true -->
+           For an hour:                -Dio.tidemark.simulation.seconds=3600, with MAVEN_OPTS=-XX:TieredStopAtLevel=4
+           A range of seeds:           -Dio.tidemark.simulation.from=1000 -Dio.tidemark.simulation.seeds=500
+           With chosen features:       -Dio.tidemark.simulation.run=42+COMPACTION+SLOW_DISK
+           One seed, with all events:  -Dio.tidemark.simulation.seed=42 -Dio.tidemark.simulation.trace=true -->
       <id>simulate</id>
       <build>
         <plugins>

@@ -93,7 +93,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <tidemark.gallery.short>${gallery.short}</tidemark.gallery.short>
+            <io.tidemark.gallery.short>${gallery.short}</io.tidemark.gallery.short>
           </systemPropertyVariables>
         </configuration>
       </plugin>

@@ -223,7 +223,7 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <tidemark.jar>${project.build.directory}/tidemark.jar</tidemark.jar>
+            <io.tidemark.jar>${project.build.directory}/tidemark.jar</io.tidemark.jar>
           </systemPropertyVariables>
         </configuration>
       </plugin>

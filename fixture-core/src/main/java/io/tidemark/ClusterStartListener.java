@@ -22,7 +22,7 @@ import java.util.ServiceLoader;
 @SuppressWarnings("InvalidBlockTag") // Error Prone does not know that a type can be hidden.
 public interface ClusterStartListener {
     /** A system property that is set during such a run, whose own settings need not be system properties. */
-    String IS_WANTED = "tidemark.manners.running";
+    String IS_WANTED = "io.tidemark.manners.running";
 
     /** Called in the thread that has started the cluster. */
     void onStart(Cluster cluster);

@@ -35,12 +35,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Sends random requests of every API and version to both kinds of listener. Kafka's classes encode them and decode the
- * responses. {@code -Dtidemark.sweep.seed} selects other requests, and {@code -Dtidemark.sweep.requests} their number for
+ * responses. {@code -Dio.tidemark.sweep.seed} selects other requests, and {@code -Dio.tidemark.sweep.requests} their number for
  * each version.
  */
 class RequestSweepIT extends GuardedNodeFixture {
-    private static final long SEED = Long.getLong("tidemark.sweep.seed", 1);
-    private static final int REQUESTS = Integer.getInteger("tidemark.sweep.requests", 8);
+    private static final long SEED = Long.getLong("io.tidemark.sweep.seed", 1);
+    private static final int REQUESTS = Integer.getInteger("io.tidemark.sweep.requests", 8);
 
     /** The name of a topic, a group and a transactional id on which the client never has a right. */
     private static final String HIDDEN = "hidden";

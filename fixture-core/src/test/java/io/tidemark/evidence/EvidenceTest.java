@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Compares the text and the chart of the evidence with expected files. To accept an intended change, run with
- * {@code -Dtidemark.golden.write=true}, which writes new files beside the sources, and check the page before you commit
+ * {@code -Dio.tidemark.golden.write=true}, which writes new files beside the sources, and check the page before you commit
  * it.
  */
 class EvidenceTest {
@@ -55,7 +55,7 @@ class EvidenceTest {
         evidence().writeTo(folder);
 
         String told = Files.readString(folder.resolve(file));
-        if (Boolean.getBoolean("tidemark.golden.write")) {
+        if (Boolean.getBoolean("io.tidemark.golden.write")) {
             Files.writeString(Path.of("src/test/resources/io/tidemark/evidence", file), told);
         }
         assertThat(told).isEqualTo(golden(file));

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OldClients extends URLClassLoader {
     private static final Path JAR =
-            Path.of(System.getProperty("tidemark.old.clients", "target/kafka-clients/kafka-clients-old.jar"));
+            Path.of(System.getProperty("io.tidemark.old.clients", "target/kafka-clients/kafka-clients-old.jar"));
     private static final String KAFKA = "org.apache.kafka.";
     private static final String APPLICATION = KafkaApplication.class.getName();
 

@@ -106,7 +106,7 @@ class WorstMannersIT {
 
         @RegisterExtension
         final BeforeEachCallback look = test -> isRepetition =
-                test.getConfigurationParameter("tidemark.repetition").isPresent();
+                test.getConfigurationParameter("io.tidemark.repetition").isPresent();
 
         @Test
         void fails() throws InterruptedException {

@@ -44,7 +44,7 @@ final class LargeRequestBenchmark {
     public static void main(String[] args) throws Exception {
         int requests = Integer.parseInt(args[0]);
         // Apache Kafka cannot handle several such requests with the heap of other tests.
-        System.setProperty("tidemark.server.options", "-Xmx2g -XX:TieredStopAtLevel=1");
+        System.setProperty("io.tidemark.server.options", "-Xmx2g -XX:TieredStopAtLevel=1");
         List<Round> ours = measure(requests, DataFolder::serveByOurs);
         List<Round> theirs = measure(requests, folder -> {
             folder.formatByKafka();

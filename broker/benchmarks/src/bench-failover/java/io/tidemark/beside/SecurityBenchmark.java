@@ -60,7 +60,7 @@ final class SecurityBenchmark {
     /** Both brokers run at the same time, and the consumer reads from them in turn. */
     private static void fetchRates(int rounds, String version) throws Exception {
         // With the quick compiler, the JDK encrypts without the instructions of the processor.
-        System.setProperty("tidemark.server.options", "-Xmx512m");
+        System.setProperty("io.tidemark.server.options", "-Xmx512m");
         List<Fetched> ours = new ArrayList<>();
         List<Fetched> theirs = new ArrayList<>();
         try (TlsServer tidemark = new TlsServer(false);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Sends a request of each API to Apache Kafka, without and with the right that it needs, and compares the answers with
  * the recorded ones. The broker's tests compare Tidemark with the same file. To record the answers of a new version of
- * Kafka or to a new request, run with {@code -Dtidemark.golden.write=true}.
+ * Kafka or to a new request, run with {@code -Dio.tidemark.golden.write=true}.
  */
 @Tag("long")
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -56,7 +56,7 @@ class AccessBesideKafkaIT {
             }
         }
 
-        if (Boolean.getBoolean("tidemark.golden.write")) {
+        if (Boolean.getBoolean("io.tidemark.golden.write")) {
             Files.write(RECORDED, answers);
         }
         assertThat(answers).isEqualTo(Files.readAllLines(RECORDED));

@@ -15,7 +15,7 @@ import java.net.Socket;
 
 /** Sends requests in any version to one broker, without a Kafka client that would retry or choose another broker. */
 final class RawConnection implements AutoCloseable {
-    private static final int LIMIT_MS = Integer.getInteger("tidemark.answer.ms", 30_000);
+    private static final int LIMIT_MS = Integer.getInteger("io.tidemark.answer.ms", 30_000);
 
     private final Socket socket;
     private final DataInputStream in;

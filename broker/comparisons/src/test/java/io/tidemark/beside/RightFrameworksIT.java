@@ -29,8 +29,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Tag("long")
 @Execution(ExecutionMode.CONCURRENT)
 class RightFrameworksIT {
-    private static final int SEEDS = Integer.getInteger("tidemark.right.seeds", 1);
-    private static final long FIRST_SEED = Long.getLong("tidemark.right.seed", 1);
+    private static final int SEEDS = Integer.getInteger("io.tidemark.right.seeds", 1);
+    private static final long FIRST_SEED = Long.getLong("io.tidemark.right.seed", 1);
     private static final int RECORDS = 60;
 
     private final AtomicInteger lives = new AtomicInteger();

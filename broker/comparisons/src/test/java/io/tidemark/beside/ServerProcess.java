@@ -20,7 +20,7 @@ public final class ServerProcess implements AutoCloseable {
 
     /** JVM options of each process. A short test needs a quick compiler; a benchmark needs the optimizing one. */
     private static final List<String> OPTIONS =
-            List.of(System.getProperty("tidemark.server.options", "-Xmx512m -XX:TieredStopAtLevel=1")
+            List.of(System.getProperty("io.tidemark.server.options", "-Xmx512m -XX:TieredStopAtLevel=1")
                     .split(" "));
 
     private final Process process;

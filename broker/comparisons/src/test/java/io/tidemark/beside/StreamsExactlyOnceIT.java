@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class StreamsExactlyOnceIT {
     private static final int SHORT_RUN = 2_000;
-    private static final int RECORDS = Integer.getInteger("tidemark.exactly.once.records", SHORT_RUN);
-    private static final long SEED = Long.getLong("tidemark.exactly.once.seed", 1);
+    private static final int RECORDS = Integer.getInteger("io.tidemark.exactly.once.records", SHORT_RUN);
+    private static final long SEED = Long.getLong("io.tidemark.exactly.once.seed", 1);
     /**
      * The number of rounds. In each, a broker and an instance end: killed in even rounds, shut down cleanly in odd
      * ones.
@@ -36,7 +36,7 @@ class StreamsExactlyOnceIT {
     private static final int KEYS = 20;
     private static final int PARTITIONS = 2;
     private static final Duration PATIENCE =
-            Duration.ofSeconds(Integer.getInteger("tidemark.exactly.once.patience", 120));
+            Duration.ofSeconds(Integer.getInteger("io.tidemark.exactly.once.patience", 120));
 
     @TempDir
     Path folder;

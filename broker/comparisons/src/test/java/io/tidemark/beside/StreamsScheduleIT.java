@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("long")
 class StreamsScheduleIT {
-    private static final int SEEDS = Integer.getInteger("tidemark.storm.streams.seeds", 1);
-    private static final long FIRST_SEED = Long.getLong("tidemark.storm.seed", 1);
+    private static final int SEEDS = Integer.getInteger("io.tidemark.storm.streams.seeds", 1);
+    private static final long FIRST_SEED = Long.getLong("io.tidemark.storm.seed", 1);
     private static final Duration DURATION = Duration.ofSeconds(8);
     private static final Duration PATIENCE = Duration.ofSeconds(120);
 

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  *               cancelled swap not deleted durably; a .swap file trusted beside .cleaned files
  * </pre>
  *
- * <p>{@code -Dtidemark.crash.seconds=3600} runs the test for that long; {@code -Dtidemark.crash.seed=n} begins at that
+ * <p>{@code -Dio.tidemark.crash.seconds=3600} runs the test for that long; {@code -Dio.tidemark.crash.seed=n} begins at that
  * seed.
  */
 @Execution(ExecutionMode.CONCURRENT)
@@ -48,7 +48,8 @@ class CrashTableTest {
 
     @Test
     void whereverANodeStopsItsLogComesUpWhole() {
-        crashWithSeeds(Long.getLong("tidemark.crash.seed", 1), FEW_SEEDS, Long.getLong("tidemark.crash.seconds", 0));
+        crashWithSeeds(
+                Long.getLong("io.tidemark.crash.seed", 1), FEW_SEEDS, Long.getLong("io.tidemark.crash.seconds", 0));
     }
 
     @Test
@@ -210,7 +211,7 @@ class CrashTableTest {
                 .append(power ? ", power lost" : ", killed")
                 .append(" after ")
                 .append(operations)
-                .append(" of its operations. Repeat with -Dtidemark.crash.seed=")
+                .append(" of its operations. Repeat with -Dio.tidemark.crash.seed=")
                 .append(seed);
         if (script != null) {
             text.append("\n  steps: ").append(String.join("; ", script.steps));

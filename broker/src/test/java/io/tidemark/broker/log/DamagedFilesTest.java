@@ -43,10 +43,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Reads files with random damage. A reader must accept the file or fail with the intended exception, quickly and with
- * no more memory than a small multiple of the file's size. {@code -Dtidemark.fuzz.rounds} sets the number of files.
+ * no more memory than a small multiple of the file's size. {@code -Dio.tidemark.fuzz.rounds} sets the number of files.
  */
 class DamagedFilesTest {
-    private static final int ROUNDS = Integer.getInteger("tidemark.fuzz.rounds", 2_000);
+    private static final int ROUNDS = Integer.getInteger("io.tidemark.fuzz.rounds", 2_000);
     private static final long ALLOWED_PER_BYTE = 64;
 
     /**

@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Execution(ExecutionMode.CONCURRENT)
 class RaftSimulationTest {
-    private static final int SEEDS = Integer.getInteger("tidemark.raft.seeds", 100);
-    private static final long FIRST_SEED = Long.getLong("tidemark.raft.first.seed", 1);
+    private static final int SEEDS = Integer.getInteger("io.tidemark.raft.seeds", 100);
+    private static final long FIRST_SEED = Long.getLong("io.tidemark.raft.first.seed", 1);
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
@@ -52,8 +52,8 @@ class RaftSimulationTest {
             // Only the trace is needed.
         }
         return new AssertionError(
-                voters + " voters, seed " + seed + " (alone: -Dtidemark.raft.seeds=1 -Dtidemark.raft.first.seed=" + seed
-                        + "): " + cause.getMessage() + "\n" + again.trace(),
+                voters + " voters, seed " + seed + " (alone: -Dio.tidemark.raft.seeds=1 -Dio.tidemark.raft.first.seed="
+                        + seed + "): " + cause.getMessage() + "\n" + again.trace(),
                 cause);
     }
 

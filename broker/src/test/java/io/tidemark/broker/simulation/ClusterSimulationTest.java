@@ -32,7 +32,7 @@ class ClusterSimulationTest {
      * The number of seeds. {@code ClusterMutationTest} adds those that detect mutants, and {@code mvn -Psimulate} runs
      * more.
      */
-    private static final int SEEDS = Integer.getInteger("tidemark.simulation.seeds", 4);
+    private static final int SEEDS = Integer.getInteger("io.tidemark.simulation.seeds", 4);
 
     @Test
     void everyRuleHoldsInEveryRun() {

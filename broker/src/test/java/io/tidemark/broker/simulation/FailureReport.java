@@ -19,7 +19,7 @@ record FailureReport(World world, Throwable cause) {
         return text("Seed " + name) + "Options: " + options
                 + (FixtureProfile.isDrawn(name.seed()) ? "; the defaults of the fixture override these" : "")
                 + "\nConfigs of the features: " + configs
-                + "\nReplay this run: mvn -q -Psimulate -pl broker -am -Dtidemark.simulation.run=" + name;
+                + "\nReplay this run: mvn -q -Psimulate -pl broker -am -Dio.tidemark.simulation.run=" + name;
     }
 
     String ofScenario(Scenario scenario) {

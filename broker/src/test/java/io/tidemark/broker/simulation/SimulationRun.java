@@ -14,13 +14,13 @@ import java.util.stream.Stream;
 
 /**
  * Runs simulations from the command line, seed after seed, without end by default. The system properties all start with
- * {@code tidemark.simulation.}: {@code seed} runs a single seed with the features that it draws, {@code run} a
+ * {@code io.tidemark.simulation.}: {@code seed} runs a single seed with the features that it draws, {@code run} a
  * {@link RunName}, and {@code trace} prints what happens in it; {@code from} is the first of many seeds, {@code seeds} their
  * number, {@code seconds} the time limit, and {@code threads} the number of parallel runs. At the end, it prints how many runs
  * have had each {@link Coverage}, and in which share of them each {@link CheckFamily} was in force.
  */
 public final class SimulationRun {
-    private static final String PREFIX = "tidemark.simulation.";
+    private static final String PREFIX = "io.tidemark.simulation.";
     private static final long REPORT_NS = 60_000_000_000L;
 
     /** So many runs have each {@link Coverage} dozens of times. */

@@ -31,7 +31,7 @@ class CountedReplaysIT {
     static Stream<Arguments> cases() {
         return Stream.of(CountedPair.values())
                 .filter(pair -> !VerdictsIT.IS_SHORT || SHORT.contains(pair))
-                .filter(pair -> pair.name().matches(System.getProperty("tidemark.gallery.pairs", ".*")))
+                .filter(pair -> pair.name().matches(System.getProperty("io.tidemark.gallery.pairs", ".*")))
                 .flatMap(pair -> VerdictsIT.forms().map(form -> Arguments.of(pair, form)));
     }
 

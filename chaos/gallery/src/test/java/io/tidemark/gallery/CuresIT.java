@@ -148,7 +148,7 @@ class CuresIT {
 
     private static boolean isChosen(Cure cure, Patient patient) {
         return Pair.chosen().anyMatch(patient.pair()::equals)
-                && cure.name().matches(System.getProperty("tidemark.gallery.cures", ".*"));
+                && cure.name().matches(System.getProperty("io.tidemark.gallery.cures", ".*"));
     }
 
     @ParameterizedTest(allowZeroInvocations = true)

@@ -266,9 +266,9 @@ enum Pair {
         this.accident = accident;
     }
 
-    /** Returns the pairs whose names match the property {@code tidemark.gallery.pairs}. */
+    /** Returns the pairs whose names match the property {@code io.tidemark.gallery.pairs}. */
     static Stream<Pair> chosen() {
-        String names = System.getProperty("tidemark.gallery.pairs", ".*");
+        String names = System.getProperty("io.tidemark.gallery.pairs", ".*");
         return Stream.of(values()).filter(pair -> pair.name().matches(names));
     }
 

@@ -64,7 +64,8 @@ class ReplayCuresIT {
                         new Patient(Cure.ONE_TRANSACTION, Pair.STREAMS_REPARTITION, FaultKind.CRASH),
                         new Patient(Cure.OFFSETS_IN_TRANSACTION, Pair.OFFSETS_OUTSIDE_TRANSACTION, FaultKind.CRASH))
                 .filter(patient -> Pair.chosen().anyMatch(patient.pair()::equals))
-                .filter(patient -> patient.cure().name().matches(System.getProperty("tidemark.gallery.cures", ".*")));
+                .filter(patient ->
+                        patient.cure().name().matches(System.getProperty("io.tidemark.gallery.cures", ".*")));
     }
 
     @AfterEach

@@ -26,11 +26,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests that a verdict accepts each correct application, and names the damage of each wrong one. */
 @Tag("slow")
 class VerdictsIT {
-    private static final long FIRST_SEED = Long.getLong("tidemark.gallery.seed", 1);
-    private static final int SEEDS = Integer.getInteger("tidemark.gallery.seeds", 1);
-    private static final String FORMS = System.getProperty("tidemark.gallery.forms", "correct|wrong");
-    private static final boolean GOES_ON = Boolean.getBoolean("tidemark.gallery.every.cause");
-    static final boolean IS_SHORT = Boolean.getBoolean("tidemark.gallery.short");
+    private static final long FIRST_SEED = Long.getLong("io.tidemark.gallery.seed", 1);
+    private static final int SEEDS = Integer.getInteger("io.tidemark.gallery.seeds", 1);
+    private static final String FORMS = System.getProperty("io.tidemark.gallery.forms", "correct|wrong");
+    private static final boolean GOES_ON = Boolean.getBoolean("io.tidemark.gallery.every.cause");
+    static final boolean IS_SHORT = Boolean.getBoolean("io.tidemark.gallery.short");
 
     /** The pairs whose mistake does only one kind of damage, so that any other finding is false. */
     private static final Set<Pair> ONE_DAMAGE = Set.of(

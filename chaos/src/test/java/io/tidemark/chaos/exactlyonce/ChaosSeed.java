@@ -119,7 +119,7 @@ final class ChaosSeed {
     /** Returns the command that repeats the run, and the text of its schedule. */
     @Override
     public String toString() {
-        return "-Dtidemark.chaos.seed=" + seed + (only.length == 0 ? "" : " -Dtidemark.chaos.only=" + names())
+        return "-Dio.tidemark.chaos.seed=" + seed + (only.length == 0 ? "" : " -Dio.tidemark.chaos.only=" + names())
                 + ", with the schedule\n" + schedule;
     }
 

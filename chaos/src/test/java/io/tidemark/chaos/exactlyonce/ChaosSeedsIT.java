@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
 /**
  * Tests correct clients under random schedules of all faults that must be survived. No record may be lost, duplicated
  * or reordered, and no verdict may report that. The build tries 3 seeds, the gate 25, {@code .ci/soak chaos-seeds} fresh ones.
- * {@code -Dtidemark.chaos.seed=17} repeats a single one.
+ * {@code -Dio.tidemark.chaos.seed=17} repeats a single one.
  */
 class ChaosSeedsIT {
-    private static final int SEEDS = Integer.getInteger("tidemark.chaos.seeds", 3);
-    private static final long FIRST_SEED = Long.getLong("tidemark.chaos.first.seed", 1);
-    private static final long ONLY_SEED = Long.getLong("tidemark.chaos.seed", 0);
-    private static final int AT_ONCE = Integer.getInteger("tidemark.chaos.seeds.at.once", 8);
+    private static final int SEEDS = Integer.getInteger("io.tidemark.chaos.seeds", 3);
+    private static final long FIRST_SEED = Long.getLong("io.tidemark.chaos.first.seed", 1);
+    private static final long ONLY_SEED = Long.getLong("io.tidemark.chaos.seed", 0);
+    private static final int AT_ONCE = Integer.getInteger("io.tidemark.chaos.seeds.at.once", 8);
     /** With at least this many seeds, every action must be triggered. */
     private static final int ENOUGH = 100;
     /** Fewer seeds must trigger one action for every two of them, up to this number. */
@@ -100,7 +100,7 @@ class ChaosSeedsIT {
     }
 
     private static FaultType[] only() {
-        return Arrays.stream(System.getProperty("tidemark.chaos.only", "").split(",", -1))
+        return Arrays.stream(System.getProperty("io.tidemark.chaos.only", "").split(",", -1))
                 .filter(name -> !name.isEmpty())
                 .map(FaultType::valueOf)
                 .toArray(FaultType[]::new);

@@ -29,9 +29,9 @@ import org.junit.jupiter.api.Test;
  */
 class ExactlyOnceIT {
     private static final int SHORT_RUN = 3_000;
-    private static final int RECORDS = Integer.getInteger("tidemark.exactly.once.records", SHORT_RUN);
-    private static final int PER_TRANSACTION = Integer.getInteger("tidemark.exactly.once.transaction", 50);
-    private static final long SEED = Long.getLong("tidemark.exactly.once.seed", 1);
+    private static final int RECORDS = Integer.getInteger("io.tidemark.exactly.once.records", SHORT_RUN);
+    private static final int PER_TRANSACTION = Integer.getInteger("io.tidemark.exactly.once.transaction", 50);
+    private static final long SEED = Long.getLong("io.tidemark.exactly.once.seed", 1);
     /**
      * The number of rounds. In each, a broker and an application end: killed in even rounds, shut down cleanly in odd
      * ones.
@@ -41,7 +41,7 @@ class ExactlyOnceIT {
     private static final int BROKERS = 3;
     private static final int PARTITIONS = 4;
     private static final Duration PATIENCE =
-            Duration.ofSeconds(Integer.getInteger("tidemark.exactly.once.patience", 90));
+            Duration.ofSeconds(Integer.getInteger("io.tidemark.exactly.once.patience", 90));
 
     private final Random random = new Random(SEED);
     private final SeededRecords records = new SeededRecords(SEED, RECORDS);

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.Timeout;
 
 /**
  * Tests that {@link KillTest} has the same findings in each repetition, for pipelines with which {@link ExactlyOnce} is
- * tested too. Only those are here that pass a test without a kill. {@code -Dtidemark.kill.repetitions} sets how often.
+ * tested too. Only those are here that pass a test without a kill. {@code -Dio.tidemark.kill.repetitions} sets how often.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 @Timeout(1200)
 class KilledPipelinesIT {
-    private static final int REPETITIONS = Integer.getInteger("tidemark.kill.repetitions", 1);
+    private static final int REPETITIONS = Integer.getInteger("io.tidemark.kill.repetitions", 1);
     private static final String ORDER = "order-0";
 
     private List<Cluster> clusters;

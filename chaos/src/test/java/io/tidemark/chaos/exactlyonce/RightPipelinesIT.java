@@ -31,8 +31,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 class RightPipelinesIT {
-    private static final int SEEDS = Integer.getInteger("tidemark.right.seeds", 1);
-    private static final long FIRST_SEED = Long.getLong("tidemark.right.seed", 1);
+    private static final int SEEDS = Integer.getInteger("io.tidemark.right.seeds", 1);
+    private static final long FIRST_SEED = Long.getLong("io.tidemark.right.seed", 1);
     private static final int RECORDS = 90;
     private static final int ROUNDS = 2;
     private static final int KILLS = 2;

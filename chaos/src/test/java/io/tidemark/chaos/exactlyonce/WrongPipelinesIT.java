@@ -28,15 +28,15 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Tests that the exactly-once check finds the right fault in each of these wrong pipelines, with every seed. The build
- * tries one seed; {@code -Dtidemark.wrong.seeds} sets another number, and {@code -Dtidemark.wrong.seed} the first one.
+ * tries one seed; {@code -Dio.tidemark.wrong.seeds} sets another number, and {@code -Dio.tidemark.wrong.seed} the first one.
  * These runs have a script. The gallery has the common mistakes, which it judges without one.
  */
 @Timeout(600)
 @Order(1)
 @Execution(ExecutionMode.CONCURRENT)
 class WrongPipelinesIT {
-    private static final int SEEDS = Integer.getInteger("tidemark.wrong.seeds", 1);
-    private static final long FIRST_SEED = Long.getLong("tidemark.wrong.seed", 1);
+    private static final int SEEDS = Integer.getInteger("io.tidemark.wrong.seeds", 1);
+    private static final long FIRST_SEED = Long.getLong("io.tidemark.wrong.seed", 1);
     private static final int RECORDS = 60;
     private static final int KILLS = 2;
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -236,7 +236,7 @@ class WrongPipelinesIT {
                     .during(run -> send(run, name + "-in", parts, isHarder))
                     .verdict();
             afterwards.run();
-            if (Boolean.getBoolean("tidemark.wrong.print")) {
+            if (Boolean.getBoolean("io.tidemark.wrong.print")) {
                 System.out.println(verdict.report());
             }
             assertThat(verdict.kinds())

@@ -16,13 +16,13 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /**
  * Checks the properties of the judge on real applications. They use H2, and under {@code .ci/services} also PostgreSQL, MariaDB and
- * Redis. {@code -Dtidemark.judge.from} and {@code -Dtidemark.judge.seeds} choose other seeds, as {@code .ci/soak judge-applications}
+ * Redis. {@code -Dio.tidemark.judge.from} and {@code -Dio.tidemark.judge.seeds} choose other seeds, as {@code .ci/soak judge-applications}
  * does.
  */
 @Tag("slow")
 class GeneratedApplicationsIT {
     /** They mostly wait. Redis has databases for 15. */
-    private static final int AT_A_TIME = Integer.getInteger("tidemark.judge.threads", 8);
+    private static final int AT_A_TIME = Integer.getInteger("io.tidemark.judge.threads", 8);
 
     /** A variant takes minutes, with its old rows or at its speed. */
     private static final int ONE_VARIANT_IN = 10;
@@ -39,14 +39,20 @@ class GeneratedApplicationsIT {
 
     @Test
     @Tag("long")
-    @DisabledIfSystemProperty(named = "tidemark.judge.from", matches = ".+", disabledReason = "Other seeds are chosen")
+    @DisabledIfSystemProperty(
+            named = "io.tidemark.judge.from",
+            matches = ".+",
+            disabledReason = "Other seeds are chosen")
     void propertiesHoldForWindowsAndTimers() throws InterruptedException {
         Seeds.check("judge-applications", List.of(1_144L, 1_242L, 1_265L, 1_964L), AT_A_TIME, this::check);
     }
 
     @Test
     @Tag("long")
-    @DisabledIfSystemProperty(named = "tidemark.judge.from", matches = ".+", disabledReason = "Other seeds are chosen")
+    @DisabledIfSystemProperty(
+            named = "io.tidemark.judge.from",
+            matches = ".+",
+            disabledReason = "Other seeds are chosen")
     void propertiesHoldForBinaryRecordsAndUnroutedHttp() throws InterruptedException {
         Seeds.check(
                 "judge-applications", List.of(2_021L, 2_022L, 2_024L, 2_127L, 2_624L, 4_624L), AT_A_TIME, this::check);

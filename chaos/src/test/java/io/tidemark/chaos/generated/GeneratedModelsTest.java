@@ -16,7 +16,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks the properties of the judge on models. {@code -Dtidemark.judge.from} and {@code -Dtidemark.judge.seeds} choose other seeds,
+ * Checks the properties of the judge on models. {@code -Dio.tidemark.judge.from} and {@code -Dio.tidemark.judge.seeds} choose other seeds,
  * as {@code .ci/soak judge-models} does.
  */
 class GeneratedModelsTest {

@@ -9,13 +9,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Replays generated shops with a real cluster, H2 and HTTP. {@code -Dtidemark.judge.from} and {@code -Dtidemark.judge.seeds} choose
+ * Replays generated shops with a real cluster, H2 and HTTP. {@code -Dio.tidemark.judge.from} and {@code -Dio.tidemark.judge.seeds} choose
  * other seeds, as {@code .ci/soak replay-applications} does.
  */
 @Tag("long")
 class ReplayApplicationsIT {
     /** They mostly wait. */
-    private static final int AT_A_TIME = Integer.getInteger("tidemark.judge.threads", 3);
+    private static final int AT_A_TIME = Integer.getInteger("io.tidemark.judge.threads", 3);
 
     @Test
     void reportEqualsTheTruthInEachPlace() throws InterruptedException {
@@ -26,7 +26,7 @@ class ReplayApplicationsIT {
                     }
                 });
 
-        if (Long.getLong("tidemark.judge.from") == null) {
+        if (Long.getLong("io.tidemark.judge.from") == null) {
             assertThat(places.keySet())
                     .as("the true guarantees, of which one must show that a fault has done harm")
                     .anyMatch(guarantee -> guarantee != Guarantee.EXACTLY_ONCE && guarantee != Guarantee.NOT_SEEN);

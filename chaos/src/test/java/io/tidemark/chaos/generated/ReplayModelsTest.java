@@ -5,7 +5,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Replays generated shops in virtual time. {@code -Dtidemark.judge.from} and {@code -Dtidemark.judge.seeds} choose other seeds, as
+ * Replays generated shops in virtual time. {@code -Dio.tidemark.judge.from} and {@code -Dio.tidemark.judge.seeds} choose other seeds, as
  * {@code .ci/soak replay-models} does.
  */
 class ReplayModelsTest {
@@ -29,7 +29,7 @@ class ReplayModelsTest {
                                 95_051_178,
                                 98_080_912,
                                 98_083_332))),
-                Integer.getInteger("tidemark.judge.threads", 1),
+                Integer.getInteger("io.tidemark.judge.threads", 1),
                 seed -> List.of(ModelStage.replay(seed)));
     }
 }

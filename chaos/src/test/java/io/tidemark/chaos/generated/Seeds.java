@@ -55,7 +55,7 @@ final class Seeds {
         run(
                 "judge-models",
                 chosenOr(usual),
-                Integer.getInteger("tidemark.judge.threads", 1),
+                Integer.getInteger("io.tidemark.judge.threads", 1),
                 seed -> failureOf(call.design(seed), tally, call::check),
                 tally);
         tally.assertNotEmpty();
@@ -152,11 +152,11 @@ final class Seeds {
         return failure;
     }
 
-    /** Returns the seeds that {@code tidemark.judge.from} and {@code tidemark.judge.seeds} name, or else these. {@code tidemark.judge.matching} filters them. */
+    /** Returns the seeds that {@code io.tidemark.judge.from} and {@code io.tidemark.judge.seeds} name, or else these. {@code io.tidemark.judge.matching} filters them. */
     static List<Long> chosenOr(LongStream usual) {
-        Long from = Long.getLong("tidemark.judge.from");
-        return (from == null ? usual : LongStream.range(from, from + Long.getLong("tidemark.judge.seeds", 1)))
-                .filter(seed -> Long.toString(seed).matches(System.getProperty("tidemark.judge.matching", ".*")))
+        Long from = Long.getLong("io.tidemark.judge.from");
+        return (from == null ? usual : LongStream.range(from, from + Long.getLong("io.tidemark.judge.seeds", 1)))
+                .filter(seed -> Long.toString(seed).matches(System.getProperty("io.tidemark.judge.matching", ".*")))
                 .boxed()
                 .toList();
     }

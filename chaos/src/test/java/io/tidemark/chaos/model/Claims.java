@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Assertions of the fixture, each with the result that the model expects of it. */
 final class Claims {
     /** How many claims of a kind are drawn after a call. All are checked at the end of a sequence. */
-    private static final int PER_CALL = Integer.getInteger("tidemark.model.claims", 6);
+    private static final int PER_CALL = Integer.getInteger("io.tidemark.model.claims", 6);
 
     /** One in so many claims beside applications is also checked for a time. They stand still between two calls. */
     private static final int PER_LASTING = 8;

@@ -45,7 +45,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Runs generated sequences, and prints those that fail as Java. One kind has all calls of the fixture. The other has applications that
- * the test steps, so that it knows what each assertion must say about them. The system properties begin with {@code tidemark.model.}:
+ * the test steps, so that it knows what each assertion must say about them. The system properties begin with {@code io.tidemark.model.}:
  *
  * <ul>
  *   <li>{@code from} and {@code sequences}: the first seed, and the number of seeds;
@@ -78,7 +78,7 @@ class FixtureModelIT {
     private final Map<Trap, Set<Long>> traps = new ConcurrentSkipListMap<>();
 
     private final Queue<Map.Entry<Operation, Overlap.Type>> overlaps = new ConcurrentLinkedQueue<>();
-    private final AtomicInteger shrinksLeft = new AtomicInteger(Integer.getInteger("tidemark.model.shrink", 3));
+    private final AtomicInteger shrinksLeft = new AtomicInteger(Integer.getInteger("io.tidemark.model.shrink", 3));
     private final AtomicLong nextPorts = new AtomicLong(ProcessHandle.current().pid());
 
     @TempDir
@@ -140,9 +140,9 @@ class FixtureModelIT {
     /** Returns the number of sequences. */
     private int runSeeds(String test, LongFunction<Sequence> draw, int usual, boolean hasApplications)
             throws Exception {
-        long from = Long.getLong("tidemark.model.from", 1);
-        int sequences = Integer.getInteger("tidemark.model.sequences", usual);
-        assertThat(sequences).as("tidemark.model.sequences").isPositive();
+        long from = Long.getLong("io.tidemark.model.from", 1);
+        int sequences = Integer.getInteger("io.tidemark.model.sequences", usual);
+        assertThat(sequences).as("io.tidemark.model.sequences").isPositive();
         List<Operation> wanted = wantedOperations();
         List<Sequence> drawn = LongStream.range(from, from + sequences * MOST_SEEDS_PER_SEQUENCE)
                 .mapToObj(draw)
@@ -154,7 +154,7 @@ class FixtureModelIT {
         runAll(
                 drawn,
                 "Repeat one with -Dit.test=FixtureModelIT#" + test
-                        + " -Dtidemark.model.from=SEED -Dtidemark.model.sequences=1");
+                        + " -Dio.tidemark.model.from=SEED -Dio.tidemark.model.sequences=1");
         wanted.forEach(operation -> System.out.println(
                 operation + " was performed in " + Collections.frequency(performed, operation) + " sequences"));
         if (hasUsualSeeds(usual)) {
@@ -169,7 +169,7 @@ class FixtureModelIT {
     }
 
     private static List<Operation> wantedOperations() {
-        return Stream.of(System.getProperty("tidemark.model.with", "").split(",", -1))
+        return Stream.of(System.getProperty("io.tidemark.model.with", "").split(",", -1))
                 .filter(name -> !name.isEmpty())
                 .map(Operation::valueOf)
                 .toList();
@@ -177,8 +177,8 @@ class FixtureModelIT {
 
     private static boolean hasUsualSeeds(int usual) {
         return wantedOperations().isEmpty()
-                && Long.getLong("tidemark.model.from", 1) == 1
-                && Integer.getInteger("tidemark.model.sequences", usual) >= usual;
+                && Long.getLong("io.tidemark.model.from", 1) == 1
+                && Integer.getInteger("io.tidemark.model.sequences", usual) >= usual;
     }
 
     private void runAll(List<Sequence> sequences, String advice) throws Exception {
@@ -186,7 +186,7 @@ class FixtureModelIT {
                 .<Callable<Optional<String>>>map(sequence -> () -> failureOf(sequence))
                 .toList();
         List<String> failures = new ArrayList<>();
-        ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("tidemark.model.parallel", 8));
+        ExecutorService threads = Executors.newFixedThreadPool(Integer.getInteger("io.tidemark.model.parallel", 8));
         try {
             for (Future<Optional<String>> result : threads.invokeAll(runs)) {
                 result.get().ifPresent(failures::add);

@@ -14,7 +14,7 @@ final class Overlaps {
     /** For a call whose result depends on the brokers that run. */
     static final IntPredicate SEPARATE_CONTROLLERS = id -> id > 1000;
 
-    private static final int PERCENT = Integer.getInteger("tidemark.model.during", 75);
+    private static final int PERCENT = Integer.getInteger("io.tidemark.model.during", 75);
 
     private Overlaps() {}
 

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Compares sequences about replication on both backends, and writes Kafka's states to {@code target/sequences}. The system properties begin with
- * {@code tidemark.sequences.}: {@code from} is the first seed, {@code seeds} their number and {@code steps} the length of each
+ * {@code io.tidemark.sequences.}: {@code from} is the first seed, {@code seeds} their number and {@code steps} the length of each
  * sequence. {@code file} plays the steps of a file instead. {@code shrink.seconds} limits the time for shrinking a difference.
  */
 @Tag("long")
 class SequencesBesideKafkaIT {
-    static final String PREFIX = "tidemark.sequences.";
+    static final String PREFIX = "io.tidemark.sequences.";
     static final Path OUTPUT = Path.of("target", "sequences");
 
     @Test

@@ -40,11 +40,11 @@ class GroupStormIT {
     static final String TOPIC = "orders";
     private static final String DEAD_LETTERS = "dlq.orders";
 
-    private static final int MEMBERS = Integer.getInteger("tidemark.storm.members", 10);
-    private static final int PARTITIONS = Integer.getInteger("tidemark.storm.partitions", 16);
-    private static final Duration DURATION = Duration.ofSeconds(Integer.getInteger("tidemark.storm.seconds", 3));
+    private static final int MEMBERS = Integer.getInteger("io.tidemark.storm.members", 10);
+    private static final int PARTITIONS = Integer.getInteger("io.tidemark.storm.partitions", 16);
+    private static final Duration DURATION = Duration.ofSeconds(Integer.getInteger("io.tidemark.storm.seconds", 3));
     private static final Duration LIMIT = Duration.ofSeconds(90);
-    private static final long SEED = Long.getLong("tidemark.storm.seed", 1);
+    private static final long SEED = Long.getLong("io.tidemark.storm.seed", 1);
 
     private final Ownership ownership = new Ownership();
     private final Deliveries deliveries = new Deliveries();

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 class AvroTest extends ServedInMemory {
     private static final SchemaSource NULL_FOR_STRING = avro("{'name':'a','type':'string','default':null}");
-    private static final int SEEDS = Integer.getInteger("tidemark.registry.seeds", 3000);
+    private static final int SEEDS = Integer.getInteger("io.tidemark.registry.seeds", 3000);
 
     @Test
     void invalidDefaultIsRefusedExceptInAnImport() {

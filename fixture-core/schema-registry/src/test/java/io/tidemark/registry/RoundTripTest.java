@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** For random schemas in random notations: what is served means what was registered, and finds the same version. */
 class RoundTripTest extends ServedInMemory {
-    private static final int SEEDS = Integer.getInteger("tidemark.registry.seeds", 40);
+    private static final int SEEDS = Integer.getInteger("io.tidemark.registry.seeds", 40);
     private static final List<String> PIECES = List.of(
             "a",
             "7",

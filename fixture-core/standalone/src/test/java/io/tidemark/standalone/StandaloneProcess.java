@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 
 /** The program as a process of its own, started from the file that the build has made. */
 final class StandaloneProcess implements AutoCloseable {
-    private static final String JAR = System.getProperty("tidemark.jar", "target/tidemark.jar");
+    private static final String JAR = System.getProperty("io.tidemark.jar", "target/tidemark.jar");
     private static final int STOP_SECONDS = 60;
 
     private final Process process;

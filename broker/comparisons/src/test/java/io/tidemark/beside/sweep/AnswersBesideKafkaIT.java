@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Sends generated requests to one node of Tidemark and one of Apache Kafka, and compares the answers. A difference must be
  * in {@code accepted.txt}. For each other one, {@code target/sweep} gets the requests and answers of its round.
  *
- * <p>The system properties {@code tidemark.sweep.requests}, {@code .threads}, {@code .seed} and {@code .scenes} select
+ * <p>The system properties {@code io.tidemark.sweep.requests}, {@code .threads}, {@code .seed} and {@code .scenes} select
  * another run. Each round of a scene has the next seed: {@code scenes=topics seed=17 requests=1} repeats {@code topics-17}.
  */
 @Tag("long")
@@ -49,10 +49,10 @@ class AnswersBesideKafkaIT {
     private static final int DEFAULT_REQUESTS = 2000;
     private static final int LEAST_OF_A_SCENE = 250;
     private static final int FULL_REQUESTS = 100_000;
-    private static final String SCENES = System.getProperty("tidemark.sweep.scenes", ALL_SCENES);
-    private static final int REQUESTS = Integer.getInteger("tidemark.sweep.requests", DEFAULT_REQUESTS);
-    private static final long SEED = Long.getLong("tidemark.sweep.seed", 1);
-    private static final int THREADS = Integer.getInteger("tidemark.sweep.threads", 1);
+    private static final String SCENES = System.getProperty("io.tidemark.sweep.scenes", ALL_SCENES);
+    private static final int REQUESTS = Integer.getInteger("io.tidemark.sweep.requests", DEFAULT_REQUESTS);
+    private static final long SEED = Long.getLong("io.tidemark.sweep.seed", 1);
+    private static final int THREADS = Integer.getInteger("io.tidemark.sweep.threads", 1);
 
     /** These need a login in progress, a second controller, a metadata snapshot or a plugin to succeed. */
     private static final Set<ApiKey> ALWAYS_REFUSED = Set.of(

@@ -20,7 +20,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * at the end, and the difference counts if each repetition has one too.
  */
 final class Sweep {
-    private static final int REPETITIONS = Integer.getInteger("tidemark.sweep.repetitions", 3);
+    private static final int REPETITIONS = Integer.getInteger("io.tidemark.sweep.repetitions", 3);
 
     /** The brokers that this scene registers would get the partitions of other scenes. */
     private static final String PLAYED_ALONE = "brokers";

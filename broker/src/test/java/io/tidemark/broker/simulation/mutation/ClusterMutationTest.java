@@ -24,14 +24,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Checks that the simulation detects mutants: brokers from which one rule was removed. Each mutant is slow, because it
- * runs in a new class loader without compiled code. So by default none runs, and {@code -Dtidemark.simulation.mutations=all}
+ * runs in a new class loader without compiled code. So by default none runs, and {@code -Dio.tidemark.simulation.mutations=all}
  * runs all. With {@code some}, only those run that a scenario or the first seed
  * detects; of the latter only one per invariant for transactions, and one per part of the broker for groups.
  */
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class ClusterMutationTest {
-    private static final String CHOICE = "tidemark.simulation.mutations";
+    private static final String CHOICE = "io.tidemark.simulation.mutations";
     private static final int MOST_SEEDS = 40;
     private static final int MOST_SEEDS_OF_SOME_RUNS = 160;
 

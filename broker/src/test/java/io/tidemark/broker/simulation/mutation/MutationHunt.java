@@ -23,8 +23,8 @@ public final class MutationHunt {
         MutationTable table = MutationTable.ofThisModule();
         Map<String, String> known = table.runs();
         List<String> rows = new ArrayList<>();
-        int share = Integer.getInteger("tidemark.simulation.share", 0);
-        int shares = Integer.getInteger("tidemark.simulation.shares", 1);
+        int share = Integer.getInteger("io.tidemark.simulation.share", 0);
+        int shares = Integer.getInteger("io.tidemark.simulation.shares", 1);
         List<Mutation> hunted = Mutations.every();
         for (int i = share; i < hunted.size(); i += shares) {
             Mutation mutation = hunted.get(i);

@@ -12,7 +12,7 @@ public final class EventTrace {
     private static final int LINES = 400;
 
     private final ArrayDeque<Line> last = new ArrayDeque<>();
-    private final boolean isPrinting = Boolean.getBoolean("tidemark.simulation.trace");
+    private final boolean isPrinting = Boolean.getBoolean("io.tidemark.simulation.trace");
     private final Set<Shortcut> shortcuts = EnumSet.noneOf(Shortcut.class);
     private final Set<Coverage> coverage = EnumSet.noneOf(Coverage.class);
     private long hash = 1_125_899_906_842_597L;

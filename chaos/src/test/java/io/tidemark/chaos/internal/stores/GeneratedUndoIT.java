@@ -21,7 +21,7 @@ class GeneratedUndoIT {
     private static final int FEW_SEEDS = 12;
 
     static Stream<String> stores() {
-        return Stream.of(System.getProperty("tidemark.undo.stores", "POSTGRES,MARIADB,REDIS")
+        return Stream.of(System.getProperty("io.tidemark.undo.stores", "POSTGRES,MARIADB,REDIS")
                 .split(",", -1));
     }
 
@@ -34,7 +34,8 @@ class GeneratedUndoIT {
     @ParameterizedTest
     @MethodSource("stores")
     void dumpsAreEqualApartFromTheSecondWritersRows(String kind) throws Exception {
-        assertEqualDumps(kind, Long.getLong("tidemark.undo.from", 1), Integer.getInteger("tidemark.undo.seeds", 25));
+        assertEqualDumps(
+                kind, Long.getLong("io.tidemark.undo.from", 1), Integer.getInteger("io.tidemark.undo.seeds", 25));
     }
 
     private static void assertEqualDumps(String kind, long first, int count) throws Exception {

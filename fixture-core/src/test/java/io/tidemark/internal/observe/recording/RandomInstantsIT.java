@@ -40,8 +40,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 class RandomInstantsIT {
-    private static final int INSTANTS = Integer.getInteger("tidemark.recording.instants", 25);
-    private static final long FIRST_SEED = Long.getLong("tidemark.recording.seed", 1);
+    private static final int INSTANTS = Integer.getInteger("io.tidemark.recording.instants", 25);
+    private static final long FIRST_SEED = Long.getLong("io.tidemark.recording.seed", 1);
     private static final int INSTANTS_OF_A_SEED = 25;
     private static final Duration SOON = Duration.ofSeconds(60);
 

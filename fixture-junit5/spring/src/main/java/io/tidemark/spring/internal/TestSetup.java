@@ -37,7 +37,7 @@ import org.springframework.util.StringUtils;
 /** Starts contexts from the configuration of a Spring test, whose own context is paused until the run ends. Thread-safe. */
 public final class TestSetup implements SharedRun.Part {
     /** A property that only the instances of a replay have. */
-    public static final String REPLAYED = "tidemark.replayed";
+    public static final String REPLAYED = "io.tidemark.replayed";
 
     private static final Logger LOG = LoggerFactory.getLogger(TestSetup.class);
 

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  */
 public interface NestedInvocation extends BeforeTestExecutionCallback, InvocationInterceptor {
     /** The configuration parameter that is set in every nested run. */
-    String IS_NESTED = "tidemark.nested";
+    String IS_NESTED = "io.tidemark.nested";
 
     /** The configuration parameter that is set in a nested run whose result is not that of the test. */
-    String IS_REPETITION = "tidemark.repetition";
+    String IS_REPETITION = "io.tidemark.repetition";
 
     /** Returns true if the test is run by {@link #runNested}, and false if it runs as usual. */
     boolean needsNestedRun(ExtensionContext context);

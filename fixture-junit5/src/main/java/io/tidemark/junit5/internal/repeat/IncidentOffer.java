@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 record IncidentOffer(Cell place, String kind, boolean isWriter, boolean isOnlyOfKind) {
     /** The configuration parameter with the {@link #text} of the offer that a repetition is to strike, or {@link #NO_INCIDENT}. */
-    static final String PARAMETER = "tidemark.repetition.incident";
+    static final String PARAMETER = "io.tidemark.repetition.incident";
 
     static final String NO_INCIDENT = "none";
 

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  */
 record LossTrial(int clusterNumber, Risk risk, long position, long firstRunMs) {
     /** The configuration parameter with the {@link #text} of the trial. */
-    static final String PARAMETER = "tidemark.repetition.trial";
+    static final String PARAMETER = "io.tidemark.repetition.trial";
 
     /** The key of the report entry with which the trial says what was lost. */
     static final String LOSS = "loss";

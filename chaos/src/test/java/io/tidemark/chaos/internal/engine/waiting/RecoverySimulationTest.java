@@ -12,10 +12,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs the machine in virtual time, against consumers with random speeds and pauses whose truth is known. {@code
- * -Dtidemark.recovery.seed} sets the first seed.
+ * -Dio.tidemark.recovery.seed} sets the first seed.
  */
 class RecoverySimulationTest {
-    private static final long FIRST_SEED = Long.getLong("tidemark.recovery.seed", 1);
+    private static final long FIRST_SEED = Long.getLong("io.tidemark.recovery.seed", 1);
     private static final int SEEDS = 200;
     private static final long PATIENCE_MS = 60_000;
     private static final int BATCH = 14;
