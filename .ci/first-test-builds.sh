@@ -96,12 +96,14 @@ gradle_guide() {
 
 gradle_failure() {
   add_test FailingTest 'cluster.broker(1).kill(); assertEquals(7, offset, "the offset");'
-  gradle_test FAILED --tests '*FailingTest' -Dtidemark.evidence.dir=none
+  gradle_test FAILED --tests '*FailingTest'
   shows 1 'the offset ==> expected: <7> but was: <1>'
   shows 1 '^Tidemark: the cluster when FailingTest.writes failed:'
   shows 1 '^What stands out:'
   names_page 'More in '
-  shows 1 'Tidemark ignores \[tidemark.evidence.dir\]'
+  gradle_test FAILED -Dtidemark.evidence.dir=none
+  shows 0 ' PASSED$'
+  grep -q 'Tidemark refuses \[tidemark.evidence.dir\]' "$log" || fail "the console does not name the unknown setting"
 }
 
 gradle_forks() {

@@ -23,11 +23,14 @@ import org.springframework.kafka.test.EmbeddedKafkaZKBroker;
 
 @Timeout(120)
 class EmbeddedBrokersIT {
+    private static final String UNKNOWN = "tidemark.incidents";
+
     private EmbeddedKafkaBroker broker;
 
     @AfterEach
     void destroy() {
         System.clearProperty("tidemark.drop-in");
+        System.clearProperty(UNKNOWN);
         broker.destroy();
     }
 
@@ -52,6 +55,14 @@ class EmbeddedBrokersIT {
         assertThat(System.getProperty("billing.kafka"))
                 .isEqualTo(System.getProperty("spring.embedded.kafka.brokers"))
                 .isEqualTo(broker.getBrokersAsString());
+    }
+
+    @Test
+    void unknownSettingIsNoReasonToStartTheOriginal() {
+        broker = new EmbeddedKafkaKraftBroker(1, 1);
+        System.setProperty(UNKNOWN, "all");
+
+        assertThatThrownBy(broker::afterPropertiesSet).hasMessageStartingWith("Tidemark refuses [" + UNKNOWN + "]");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.tidemark.broker.config.BrokerConfigs;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -47,36 +48,47 @@ public final class RunProperties {
     public static final String LATER_TESTS = "io.tidemark.later-tests";
 
     /** JUnit takes the byte order mark of its file, or a pasted -D, for a part of the name. */
-    private static final Pattern MEANT_FOR_TIDEMARK = Pattern.compile("(?i)\\W*D?tidemark[._-].*");
-
     private static final Pattern PASTED = Pattern.compile("^\\W*D?");
 
-    /** Properties of Spring applications, the one that Tidemark sets itself, and the version in a user's build. */
-    private static final Pattern OF_OTHERS = Pattern.compile(
-            "tidemark\\.(direct(\\[\\d+])?|one-bootstrap-address|route\\..+|manners\\.running|version)");
+    private static final Pattern HAS_THE_PREFIX = Pattern.compile("(?is)\\W*D?tidemark\\..*");
+
+    /** Properties of Spring applications, which also read system properties, and the version in a user's build. */
+    private static final Pattern OF_OTHERS =
+            Pattern.compile("tidemark\\.(direct(\\[\\d+])?|route\\..+|shared|short-waits"
+                    + "|one-bootstrap-address|.+\\.bootstrap-servers|instance|input|output|group|version)");
+
+    /** The configs of a cluster that are none of the broker. */
+    private static final Pattern OF_THE_FIXTURE = Pattern.compile(
+            "tidemark\\.(brokers\\.stopped|client\\.stores|config\\.file|unknown\\.configs|plugin\\..+)");
 
     /** Marks the names that have had their warning. All class loaders share system properties. */
     private static final String WARNED = "io.tidemark.warned.";
 
     private RunProperties() {}
 
-    /** Refuses mistyped system properties, and warns of other unknown ones. It uses no logger, because a project may have none. */
+    /** Applies {@link #refuseUnknown} and {@link #warnOfConfigs} to the system properties. It uses no logger, because a project may have none. */
     public static void checkSystemProperties() {
         Set<String> names = System.getProperties().stringPropertyNames();
-        refuseTypos(names);
-        warnOfUnknown(names, line -> ProcessConsole.println(line));
+        refuseUnknown(names);
+        warnOfConfigs(names, line -> ProcessConsole.println(line));
     }
 
-    /** @throws IllegalArgumentException if a name is one typo away from a setting, so that the run is not the one that was meant */
-    public static void refuseTypos(Collection<String> names) {
-        for (String name : names) {
-            if (mayBeMeant(name) && !NAMES.contains(name) && !isOfOthers(name)) {
-                KnownNames.oneTypoFrom(NAMES, PASTED.matcher(name).replaceFirst(""))
-                        .ifPresent(meant -> {
-                            throw new IllegalArgumentException("Tidemark refuses [" + name
-                                    + "], which is no setting of a test run. Did you mean [" + meant + "]?");
-                        });
-            }
+    /**
+     * Refuses a run that would not be the one that was meant. Properties that users do not set begin with {@code io.tidemark.}.
+     *
+     * @throws IllegalArgumentException with a line for each unknown name that begins with {@code tidemark.}, or is one typo away from a
+     *     setting
+     */
+    public static void refuseUnknown(Collection<String> names) {
+        List<String> lines = names.stream()
+                .filter(name -> mayBeMeant(name) && !isKnown(name))
+                .filter(name -> HAS_THE_PREFIX.matcher(name).matches()
+                        || oneTypoFrom(name).isPresent())
+                .sorted()
+                .map(name -> "Tidemark refuses [" + name + "], which is no setting of a test run. " + advice(name))
+                .toList();
+        if (!lines.isEmpty()) {
+            throw new IllegalArgumentException(String.join("\n", lines));
         }
     }
 
@@ -86,18 +98,23 @@ public final class RunProperties {
         return lower.contains("tid") || lower.contains("mark");
     }
 
-    private static boolean isOfOthers(String name) {
-        return OF_OTHERS.matcher(name).matches();
+    private static boolean isKnown(String name) {
+        return NAMES.contains(name) || OF_OTHERS.matcher(name).matches() || isConfig(name);
     }
 
-    /** Passes one line for each unknown name to the console, once in a JVM. */
-    public static void warnOfUnknown(Collection<String> names, Consumer<String> console) {
+    private static boolean isConfig(String name) {
+        return name.startsWith("tidemark.")
+                && !NAMES.contains(name)
+                && !OF_OTHERS.matcher(name).matches()
+                && (OF_THE_FIXTURE.matcher(name).matches() || BrokerConfigs.DEFINITION.key(name) != null);
+    }
+
+    /** Passes one line for each config of a cluster to the console, once in a JVM. A test may pass such a property to its cluster itself. */
+    public static void warnOfConfigs(Collection<String> names, Consumer<String> console) {
         for (String name : new TreeSet<>(names)) {
-            if (MEANT_FOR_TIDEMARK.matcher(name).matches()
-                    && !NAMES.contains(name)
-                    && !isOfOthers(name)
-                    && System.setProperty(WARNED + name, "true") == null) {
-                console.accept("Tidemark ignores [" + name + "], which is no setting of a test run. " + advice(name));
+            if (isConfig(name) && System.setProperty(WARNED + name, "true") == null) {
+                console.accept("Tidemark ignores [" + name
+                        + "], which is no setting of a test run. Set it as a config of the cluster.");
             }
         }
     }
@@ -109,14 +126,17 @@ public final class RunProperties {
         }
     }
 
+    private static Optional<String> oneTypoFrom(String name) {
+        return KnownNames.oneTypoFrom(NAMES, PASTED.matcher(name).replaceFirst(""));
+    }
+
     private static String advice(String name) {
-        if (BrokerConfigs.DEFINITION.key(name) != null) {
-            return "Set it as a config of the cluster.";
-        }
-        String nearest = NAMES.stream()
-                .filter(known -> known.startsWith(name) || name.startsWith(known))
-                .findFirst()
-                .orElse(KnownNames.nearest(NAMES, name));
-        return nearest == null ? "The settings are " + NAMES + "." : "Did you mean [" + nearest + "]?";
+        return oneTypoFrom(name)
+                .or(() -> NAMES.stream()
+                        .filter(known -> known.startsWith(name) || name.startsWith(known))
+                        .findFirst())
+                .or(() -> Optional.ofNullable(KnownNames.nearest(NAMES, name)))
+                .map(meant -> "Did you mean [" + meant + "]?")
+                .orElse("Remove it, or use one of " + NAMES + ".");
     }
 }

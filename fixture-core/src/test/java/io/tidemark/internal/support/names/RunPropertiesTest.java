@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 class RunPropertiesTest {
     private static final Path ROOT = Path.of("..");
 
+    private static final String NAME = "(?:(?<=-D)|(?<![\\w/.]))tidemark\\.[\\w.-]*\\w";
+
     /** Names in the code that a user does not set for a run, besides the configs of the broker. */
     private static final String OTHERS = "tidemark\\.("
             + String.join(
@@ -35,7 +37,7 @@ class RunPropertiesTest {
                     "command|excused|incident|incident.stall.ms|incidents.wanted|late",
                     // What Tidemark passes to itself.
                     "given.(key|value).serde",
-                    "manners.running|nested|node|properties|repetition|repetition.(incident|trial)|replayed|test")
+                    "node|properties|test")
             + ")";
 
     @Test
@@ -59,28 +61,66 @@ class RunPropertiesTest {
     }
 
     @Test
-    void warnsOnceOfEachUnknownName() {
+    void acceptsEachNameOfTheManual() throws IOException {
+        Set<String> names = new TreeSet<>();
+        for (Path page : files(ROOT.resolve("samples/docs"), ".*\\.md")) {
+            names.addAll(found(NAME, Files.readString(page).replace("<name>", "asia")));
+        }
+        // Two files, a key for loggers, and a prefix.
+        names.removeAll(List.of("tidemark.jar", "tidemark.properties", "tidemark.node", "tidemark.plugin"));
+
+        assertThat(names).contains("tidemark.chaos", "tidemark.shared", "tidemark.asia.bootstrap-servers");
+        assertThatCode(() -> RunProperties.refuseUnknown(names)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void theProjectsOwnOptionsAreAccepted() throws IOException {
+        String use =
+                "(?<=-D|<|System\\.[gs]etProperty\\(\"|\\.get(Integer|Long|Boolean)\\(\")tidemark\\.[\\w.-]*\\w(?![\\w.-])";
+        Set<String> names = new TreeSet<>();
+        for (Path file : files(ROOT, "(?!Run(ParametersIT|PropertiesTest)).*\\.java|pom\\.xml|soak|verdicts")) {
+            String text = Files.readString(file);
+            if (text.contains("\"tidemark.") || text.contains("Dtidemark.") || text.contains("<tidemark.")) {
+                names.addAll(found(use, text));
+            }
+        }
+
+        assertThat(names).contains("tidemark.backend");
+        assertThatCode(() -> RunProperties.refuseUnknown(names))
+                .as("an option of the project's own tests begins with io.tidemark.")
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void refusesEachUnknownNameWithThePrefix() {
         List<String> names = List.of(
-                "tidemark.manners",
-                "tidemark.route.pay",
-                "other",
-                "tidemark.evidence.dir",
-                "tidemark.kafka.release",
-                "tidemark.xyz");
+                "tidemark.manners", "other", "tidemark.evidence.dir", "tidemark.incidents", "Tidemark.Incidents");
+
+        assertThatThrownBy(() -> RunProperties.refuseUnknown(names))
+                .message()
+                .hasLineCount(3)
+                .contains(
+                        "Tidemark refuses [Tidemark.Incidents]",
+                        "[tidemark.evidence.dir], which is no setting of a test run. Did you mean [tidemark.evidence.directory]?",
+                        "[tidemark.incidents], which is no setting of a test run. Remove it, or use one of "
+                                + RunProperties.NAMES);
+    }
+
+    @Test
+    void warnsOnceOfAConfigOfTheCluster() {
+        List<String> names = List.of("tidemark.departures", "tidemark.route.pay", "log.dirs", "tidemark.kafka.release");
         List<String> lines = new ArrayList<>();
         try {
-            RunProperties.warnOfUnknown(names, lines::add);
-            RunProperties.warnOfUnknown(names, lines::add);
+            RunProperties.warnOfConfigs(names, lines::add);
+            RunProperties.warnOfConfigs(names, lines::add);
         } finally {
             names.forEach(name -> System.clearProperty("io.tidemark.warned." + name));
         }
 
         assertThat(lines)
-                .map(line -> line.replaceFirst(".* test run\\. ", ""))
-                .containsExactly(
-                        "Did you mean [tidemark.evidence.directory]?",
-                        "Set it as a config of the cluster.",
-                        "The settings are " + RunProperties.NAMES + ".");
+                .singleElement()
+                .asString()
+                .contains("[tidemark.kafka.release]", "Set it as a config of the cluster.");
     }
 
     @Test
@@ -95,7 +135,7 @@ class RunPropertiesTest {
                 "Tidemark_Manners",
                 "-Dtidemark.manners",
                 "\uFEFFtidemark.manners")) {
-            assertThatThrownBy(() -> RunProperties.refuseTypos(List.of(name)), name)
+            assertThatThrownBy(() -> RunProperties.refuseUnknown(List.of(name)), name)
                     .hasMessageEndingWith("Did you mean [tidemark.manners]?");
         }
     }
@@ -103,9 +143,9 @@ class RunPropertiesTest {
     @Test
     void acceptsEachSettingAndTheNamesOfOthers() {
         assertThatCode(() -> {
-                    RunProperties.refuseTypos(RunProperties.NAMES);
-                    RunProperties.refuseTypos(List.of(
-                            "tidemark.replayed", "tidemark.version", "tidemark.route.pay", "tidemark.jar", "manners"));
+                    RunProperties.refuseUnknown(RunProperties.NAMES);
+                    RunProperties.refuseUnknown(List.of(
+                            "io.tidemark.replay", "tidemark.version", "tidemark.direct[0]", "tidemark-bom", "manners"));
                 })
                 .doesNotThrowAnyException();
     }
@@ -121,6 +161,18 @@ class RunPropertiesTest {
                 names.addAll(found("(?<=\")tidemark\\.[\\w.-]*\\w(?=\")", Files.readString(file.toPath())));
             }
         }
+    }
+
+    private static List<Path> files(Path folder, String name) {
+        List<Path> all = new ArrayList<>();
+        for (File file : Objects.requireNonNull(folder.toFile().listFiles())) {
+            if (file.isDirectory() && !file.getName().matches("target|build|node_modules|\\.git")) {
+                all.addAll(files(file.toPath(), name));
+            } else if (file.isFile() && file.getName().matches(name)) {
+                all.add(file.toPath());
+            }
+        }
+        return all;
     }
 
     private static List<String> found(String regex, String text) {

@@ -1,5 +1,6 @@
 package io.tidemark.junit5.internal.manners;
 
+import io.tidemark.internal.support.names.RunProperties;
 import io.tidemark.spi.TestRun;
 import java.lang.annotation.Annotation;
 import java.util.Collection;
@@ -13,6 +14,7 @@ public final class RunUntilExit {
     /** Runs a test. It adds nothing on the JUnit Platform, whose listener is in charge. */
     public void around(Class<?> testClass, String name, Collection<Annotation> ofMethod, TestRun.Body body)
             throws Throwable {
+        RunProperties.checkSystemProperties();
         RunSettings settings = RunSettings.ofSystem();
         if (!settings.asksForChecks() || StartedClusters.hasRun()) {
             body.run();

@@ -14,7 +14,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Exports the settings of a session, refuses mistyped ones, and warns of other unknown ones. It begins with the discovery, in which a static field may
+ * Exports the settings of a session, and refuses unknown ones. It begins with the discovery, in which a static field may
  * already start a cluster.
  */
 final class SessionSettings implements LauncherDiscoveryListener, TestExecutionListener {
@@ -26,16 +26,16 @@ final class SessionSettings implements LauncherDiscoveryListener, TestExecutionL
     @Override
     public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
         if (!hasEnded) {
-            refuseTypos(request.getConfigurationParameters());
+            refuseUnknown(request.getConfigurationParameters());
         }
         export(request.getConfigurationParameters());
         filters = request.getPostDiscoveryFilters();
     }
 
     /** Only an exception during the discovery ends the run. */
-    private static void refuseTypos(ConfigurationParameters parameters) {
+    private static void refuseUnknown(ConfigurationParameters parameters) {
         try {
-            RunProperties.refuseTypos(namesOf(parameters));
+            RunProperties.refuseUnknown(namesOf(parameters));
         } catch (IllegalArgumentException e) {
             // Gradle does not show the message of the exception.
             ReportOutput.print(String.valueOf(e.getMessage()));
@@ -47,7 +47,7 @@ final class SessionSettings implements LauncherDiscoveryListener, TestExecutionL
     public void testPlanExecutionStarted(TestPlan plan) {
         export(plan.getConfigurationParameters());
         // Not at the discovery, which Maven may also run in its own JVM.
-        RunProperties.warnOfUnknown(namesOf(plan.getConfigurationParameters()), line -> ReportOutput.print(line));
+        RunProperties.warnOfConfigs(namesOf(plan.getConfigurationParameters()), line -> ReportOutput.print(line));
         if (!hasEnded
                 && (System.getProperty("tidemark.replay.limit.seconds") != null
                         || System.getProperty(Incident.PROPERTY) != null

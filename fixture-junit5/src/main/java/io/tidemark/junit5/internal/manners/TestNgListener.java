@@ -1,5 +1,6 @@
 package io.tidemark.junit5.internal.manners;
 
+import io.tidemark.internal.support.names.RunProperties;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Objects;
@@ -17,6 +18,7 @@ public final class TestNgListener implements IExecutionListener, IInvokedMethodL
 
     @Override
     public void onExecutionStart() {
+        RunProperties.checkSystemProperties();
         RunSettings settings = RunSettings.ofSystem();
         // The engine discovers tests with a dry run.
         if (!Boolean.getBoolean("testng.mode.dryrun") && settings.asksForChecks() && !StartedClusters.hasRun()) {
