@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
 
 /** A check or a fault that a test has begun to build, and has never run or never looked at, fails that test. */
 class UnfinishedChecksIT {
-    private final Cluster cluster = Cluster.builder().start();
+    private final Cluster cluster =
+            Cluster.builder().config("group.min.session.timeout.ms", "500").start();
 
     @AfterEach
     void closeCluster() {
