@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Assertions of the fixture, each with the result that the model expects of it. */
 final class Claims {
     /** How many claims of a kind are drawn after a call. All are checked at the end of a sequence. */
-    private static final int PER_CALL = Integer.getInteger("tidemark.model.claims", 6);
+    private static final int PER_CALL = Integer.getInteger("io.tidemark.model.claims", 6);
 
     /** One in so many claims beside applications is also checked for a time. They stand still between two calls. */
     private static final int PER_LASTING = 8;
@@ -109,10 +109,19 @@ final class Claims {
         }
 
         private void requirePass(String java, Consumer<A> assertion) {
+            A chain = start.get();
+            // eventually() refuses a true claim that an empty topic would pass, so satisfies(...) repeats those on
+            // topics.
+            boolean isRepeated = mayBeLate && chain instanceof TopicAssert;
             try {
-                assertion.accept(mayBeLate ? start.get().eventually(Wire.PATIENCE) : start.get());
+                if (isRepeated) {
+                    chain.eventually(Wire.PATIENCE).satisfies(topic -> assertion.accept(start.get()));
+                } else {
+                    assertion.accept(mayBeLate ? chain.eventually(Wire.PATIENCE) : chain);
+                }
             } catch (AssertionError | RuntimeException e) {
-                trial.transcript.add(subject + (mayBeLate ? ".eventually()." : ".") + java);
+                String call = isRepeated ? "satisfies(topic -> " + subject + "." + java + ")" : java;
+                trial.transcript.add(subject + (mayBeLate ? ".eventually()." : ".") + call);
                 throw e;
             }
         }
