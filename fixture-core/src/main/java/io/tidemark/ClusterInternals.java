@@ -54,7 +54,7 @@ public final class ClusterInternals {
 
     /** Returns the one object of a type that a cluster has. It outlasts resets. */
     public static <T> T attached(Cluster cluster, Class<T> type, Supplier<T> first) {
-        return type.cast(cluster.attachments.computeIfAbsent(type, unused -> first.get()));
+        return type.cast(cluster.attachments.computeIfAbsent(type, _ -> first.get()));
     }
 
     /** Starts a rule for requests that the fixture itself declares. Unlike those of {@link Cluster#requests()}, it never fails a test. */

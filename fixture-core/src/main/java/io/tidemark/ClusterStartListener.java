@@ -51,7 +51,7 @@ public interface ClusterStartListener {
                 Mistake inVain = new Mistake(
                         Habit.PROPERTY + "=" + manners,
                         "has given the cluster no habit. Add tidemark-fixture-junit5 to the test class path, or call ClusterHabits.on");
-                var unused = TestMistakes.of(cluster)
+                var _ = TestMistakes.of(cluster)
                         .suspect(() -> ClusterHabits.wereOn(cluster) ? Optional.empty() : Optional.of(inVain));
             }
         }

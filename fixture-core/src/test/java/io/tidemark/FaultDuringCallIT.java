@@ -386,7 +386,7 @@ class FaultDuringCallIT {
             assertThat(Wait.upTo(PATIENCE, "a request on a new link")
                             .every(Duration.ofMillis(20))
                             .until(() -> {
-                                var unused = cluster.members()
+                                var _ = cluster.members()
                                         .broker(1)
                                         .current()
                                         .send(new CallApi(new ListPartitionReassignmentsRequest()));

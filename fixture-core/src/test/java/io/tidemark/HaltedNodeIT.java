@@ -38,7 +38,7 @@ class HaltedNodeIT {
             Producer<String, String> producer = cluster.clients().producer(String.class, String.class);
             producer.partitionsFor("orders");
             broker.disk().failWrites("orders", 0);
-            var unused = producer.send(new ProducerRecord<>("orders", "value"));
+            var _ = producer.send(new ProducerRecord<>("orders", "value"));
             assertThat(orders).eventually().hasNoLeader();
             assertThat(broker.state()).isEqualTo(NodeState.FAILED);
             cluster.requireNoHalt();

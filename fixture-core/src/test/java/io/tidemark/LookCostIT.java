@@ -220,7 +220,7 @@ class LookCostIT {
     private void write(int partitions) {
         try (var producer = cluster.clients().producer(String.class, String.class)) {
             for (int number = 0; number < partitions; number++) {
-                var unused = producer.send(new ProducerRecord<>("orders", number, null, "order"));
+                var _ = producer.send(new ProducerRecord<>("orders", number, null, "order"));
             }
         }
     }

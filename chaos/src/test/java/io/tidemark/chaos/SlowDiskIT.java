@@ -47,7 +47,7 @@ class SlowDiskIT {
 
     @AfterEach
     void close() {
-        try (Cluster unused = cluster) {
+        try (var _ = cluster) {
             chaos.close();
         }
     }

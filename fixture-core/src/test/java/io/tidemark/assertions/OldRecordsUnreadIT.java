@@ -53,7 +53,7 @@ class OldRecordsUnreadIT {
     private static void write(Producer<String, String> shop, int count) {
         shop.beginTransaction();
         for (int i = 0; i < count; i++) {
-            var unused = shop.send(new ProducerRecord<>("orders", "x".repeat(200)));
+            var _ = shop.send(new ProducerRecord<>("orders", "x".repeat(200)));
         }
         shop.commitTransaction();
     }

@@ -108,7 +108,7 @@ class SegmentsAssertIT {
         PartitionHandle partition =
                 cluster.partition(cluster.createTopic(topic -> topic.config("segment.ms", "60000")), 0);
         for (int i = 0; i < 150; i++) {
-            var unused = producer.send(new ProducerRecord<>(partition.topic(), "key", "value"));
+            var _ = producer.send(new ProducerRecord<>(partition.topic(), "key", "value"));
         }
         producer.flush();
         sendAt(partition, System.currentTimeMillis() + Duration.ofMinutes(2).toMillis(), "key", "in the next segment");

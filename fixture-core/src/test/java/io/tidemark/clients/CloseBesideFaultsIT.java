@@ -55,7 +55,7 @@ class CloseBesideFaultsIT {
         try (Cluster cluster = Cluster.builder().topic("orders").start()) {
             RequestFault silence = cluster.requests().on("PRODUCE").hold();
             CompletableFuture<Exception> error = new CompletableFuture<>();
-            var unused = cluster.clients()
+            var _ = cluster.clients()
                     .producer(String.class, String.class, patient)
                     .send(new ProducerRecord<>("orders", "order-1"), (written, cause) -> error.complete(cause));
             silence.awaitTriggered(PATIENCE);

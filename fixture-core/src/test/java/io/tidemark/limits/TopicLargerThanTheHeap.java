@@ -25,7 +25,7 @@ final class TopicLargerThanTheHeap {
                 Cluster.builder().topic("orders", topic -> topic.partitions(2)).start()) {
             try (var producer = cluster.clients().producer(String.class, String.class)) {
                 for (int number = 0; number < COUNT; number++) {
-                    var unused = producer.send(new ProducerRecord<>("orders", "key-" + number, value(number)));
+                    var _ = producer.send(new ProducerRecord<>("orders", "key-" + number, value(number)));
                 }
             }
             TopicAssert orders = assertThat(cluster.topic("orders"));

@@ -18,7 +18,7 @@ final class ConstructorArguments {
     private final Map<Object, List<List<Annotation>>> annotationsByValue = new IdentityHashMap<>();
 
     synchronized void add(InjectionPoint parameter, Object value) {
-        annotationsByValue.computeIfAbsent(value, unused -> new ArrayList<>()).add(Injection.annotationsOf(parameter));
+        annotationsByValue.computeIfAbsent(value, _ -> new ArrayList<>()).add(Injection.annotationsOf(parameter));
     }
 
     /** Returns true if the field holds the value of a parameter with the same annotations. */

@@ -73,7 +73,7 @@ public final class PageAtBreakpoint {
             try (Producer<String, String> producer =
                     cluster.clients().producer(String.class, String.class, Map.of("compression.type", "gzip"))) {
                 for (int i = 0; i < count; i++) {
-                    var unused = producer.send(new ProducerRecord<>(topic, 0, "key", value));
+                    var _ = producer.send(new ProducerRecord<>(topic, 0, "key", value));
                 }
             }
         }

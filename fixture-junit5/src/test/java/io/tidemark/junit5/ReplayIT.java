@@ -414,7 +414,7 @@ class ReplayIT {
     }
 
     private static void billOn(Cluster cluster) throws Exception {
-        try (AutoCloseable unused = OrderWorker.start(cluster.bootstrapServers(), ReplayIT::bill)) {
+        try (AutoCloseable _ = OrderWorker.start(cluster.bootstrapServers(), ReplayIT::bill)) {
             order("order-1", cluster, cluster.clients().producer(String.class, String.class));
         }
     }

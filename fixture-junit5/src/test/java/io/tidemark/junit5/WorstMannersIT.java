@@ -79,7 +79,7 @@ class WorstMannersIT {
         }
 
         private static void sendAndForget(Producer<String, String> producer) {
-            var unused = producer.send(new ProducerRecord<>("mail", "hello"));
+            var _ = producer.send(new ProducerRecord<>("mail", "hello"));
             producer.flush();
         }
     }

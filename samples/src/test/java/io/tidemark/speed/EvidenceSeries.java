@@ -180,7 +180,7 @@ final class EvidenceSeries {
         try (var producer =
                 cluster.clients().producer(String.class, String.class, Map.of("batch.size", "0", "linger.ms", "0"))) {
             IntStream.range(0, count).forEach(i -> {
-                var unused = producer.send(new ProducerRecord<>("orders", Orders.key(i), Orders.value(i, 0)));
+                var _ = producer.send(new ProducerRecord<>("orders", Orders.key(i), Orders.value(i, 0)));
             });
         }
         consume(cluster);

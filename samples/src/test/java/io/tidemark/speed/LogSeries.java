@@ -87,8 +87,7 @@ final class LogSeries {
             for (int i = 0; i < bench.size(); i++) {
                 producer.beginTransaction();
                 for (int number = 50 * i; number < 50 * (i + 1); number++) {
-                    var unused =
-                            producer.send(new ProducerRecord<>(TOPIC, Orders.key(number), Orders.value(number, 0)));
+                    var _ = producer.send(new ProducerRecord<>(TOPIC, Orders.key(number), Orders.value(number, 0)));
                 }
                 producer.flush();
                 Runnable end = i % 2 == 0 ? producer::abortTransaction : producer::commitTransaction;

@@ -34,7 +34,7 @@ final class Orders {
         AtomicReference<Exception> failure = new AtomicReference<>();
         try (var producer = cluster.clients().producer(String.class, String.class, Map.of("linger.ms", "5"))) {
             for (int number = from; number < to; number++) {
-                var unused = producer.send(
+                var _ = producer.send(
                         new ProducerRecord<>(topic, key(number), value(number, padding)),
                         (written, error) -> failure.compareAndSet(null, error));
             }

@@ -198,7 +198,7 @@ final class RegistrySeries {
                 for (int field = 0; field < 5; field++) {
                     encoder.writeInt(number);
                 }
-                var unused = producer.send(new ProducerRecord<>("orders", bytes.toByteArray()));
+                var _ = producer.send(new ProducerRecord<>("orders", bytes.toByteArray()));
             }
         }
     }

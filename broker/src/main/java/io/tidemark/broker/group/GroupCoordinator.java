@@ -390,28 +390,31 @@ public final class GroupCoordinator implements CoordinatorShard {
             return CommandResult.of(List.of());
         }
         ResultBuilder builder = new ResultBuilder(nowMs, due.dueMs());
-        if (due.key() instanceof ClassicDeadline deadline) {
-            boolean isOver = classicGroups.onDeadline(due, builder);
-            boolean hasLeapt = due.dueMs() < nowMs - settings.offsetsRetentionCheckIntervalMs();
-            if (isOver && hasLeapt && deadline instanceof ClassicDeadline.Session) {
-                // The clock has leapt past the end of the session, and maybe past the retention of the group's offsets
-                // too.
-                checkExpiryIn(0, nowMs);
+        switch (due.key()) {
+            case ClassicDeadline deadline -> {
+                boolean isOver = classicGroups.onDeadline(due, builder);
+                boolean hasLeapt = due.dueMs() < nowMs - settings.offsetsRetentionCheckIntervalMs();
+                if (isOver && hasLeapt && deadline instanceof ClassicDeadline.Session) {
+                    // The clock has leapt past the end of the session, and maybe past the retention of the group's
+                    // offsets
+                    // too.
+                    checkExpiryIn(0, nowMs);
+                }
             }
-        } else if (due.key() instanceof SessionEnd || due.key() instanceof ConnectionCheck) {
-            SessionEnd over = sessions.onDeadline(due, nowMs);
-            if (over != null) {
-                consumerGroups.onSessionOver(over.groupId(), over.memberId(), builder);
-                shareGroups.onSessionOver(over.groupId(), over.memberId(), builder);
-                streamsGroups.onSessionOver(over.groupId(), over.memberId(), builder);
+            case SessionEnd _, ConnectionCheck _ -> {
+                SessionEnd over = sessions.onDeadline(due, nowMs);
+                if (over != null) {
+                    consumerGroups.onSessionOver(over.groupId(), over.memberId(), builder);
+                    shareGroups.onSessionOver(over.groupId(), over.memberId(), builder);
+                    streamsGroups.onSessionOver(over.groupId(), over.memberId(), builder);
+                }
             }
-        } else if (due.key() instanceof ConsumerDeadline) {
-            consumerGroups.onDeadline(due, builder);
-        } else if (due.key() instanceof StreamsDeadline) {
-            streamsGroups.onDeadline(due, builder);
-        } else {
-            offsets.expire(builder);
-            checkExpiryIn(settings.offsetsRetentionCheckIntervalMs(), nowMs);
+            case ConsumerDeadline _ -> consumerGroups.onDeadline(due, builder);
+            case StreamsDeadline _ -> streamsGroups.onDeadline(due, builder);
+            default -> {
+                offsets.expire(builder);
+                checkExpiryIn(settings.offsetsRetentionCheckIntervalMs(), nowMs);
+            }
         }
         return builder.result();
     }

@@ -86,6 +86,7 @@ public record RetainedRecords(SortedMap<String, ApiMessage> byKey) {
     }
 
     /** Applies a record to the map. Returns false if the record is of another kind. */
+    @SuppressWarnings("IfChainToSwitch") // Each start runs this, and a switch would generate a class.
     static boolean replay(SortedMap<String, ApiMessage> byKey, ApiMessage record) {
         if (record instanceof RemoveAccessControlEntryRecord removal) {
             byKey.remove(accessControlEntry(removal.id().toString()));

@@ -145,10 +145,10 @@ final class IsrChangeSender {
     private static boolean isSettled(Change change, AlterPartitionResponse.PartitionData answer) {
         HostedPartition partition = change.partition;
         ErrorCode error = ErrorCode.forCode(answer.errorCode());
-        switch (error) {
+        return switch (error) {
             case NONE -> {
                 partition.onIsrAccepted(answer.isr(), answer.leaderEpoch(), answer.partitionEpoch());
-                return true;
+                yield true;
             }
             case INELIGIBLE_REPLICA,
                     OPERATION_NOT_ATTEMPTED,
@@ -164,12 +164,10 @@ final class IsrChangeSender {
                         partition.topicPartition(),
                         error);
                 partition.onIsrRefused(error);
-                return true;
+                yield true;
             }
-            default -> {
-                return false;
-            }
-        }
+            default -> false;
+        };
     }
 
     private void again(Map<TopicIdPartition, Change> changes) {

@@ -98,7 +98,7 @@ final class Accident implements AutoCloseable {
     void send(int partition, String customer, String value) throws Exception {
         if (pair.promise == Promise.BILLS_OF_CALLS) {
             // A call may fail, and its row counts as the order.
-            Throwable unused = catchThrowable(() -> ((Shop) instances.get(0)).order(value));
+            Throwable _ = catchThrowable(() -> ((Shop) instances.get(0)).order(value));
         } else if (pair.promise == Promise.BILLS_OF_PAID_ORDERS) {
             send(new ProducerRecord<>("payments", partition, value, "paid"));
             send(new ProducerRecord<>("orders", partition, value, value));

@@ -308,23 +308,26 @@ enum Pair {
         Cluster cluster = builder.topic("orders", topic -> topic.partitions(partitions))
                 .topic("bills", topic -> topic.partitions(partitions))
                 .start();
-        if (this == DEAD_LETTER) {
-            cluster.createTopic("orders-dlt", topic -> topic.partitions(partitions));
-        } else if (this == SECOND_LISTENER || this == STREAMS_JOIN) {
-            cluster.createTopic(this == STREAMS_JOIN ? "payments" : "news", topic -> topic.partitions(partitions));
-        } else if (this == RESET_TO_LATEST) {
-            // The group has run before, so only a new partition lacks an offset.
-            commitOffsetZero(cluster, partitions);
-        } else if (this == SHARE_CONSUMER) {
-            List<AlterConfigOp> configs = List.of(
-                    set("share.auto.offset.reset", "earliest"),
-                    set("share.isolation.level", "read_committed"),
-                    set("share.delivery.count.limit", "10"));
-            cluster.clients()
-                    .admin()
-                    .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.GROUP, "billing"), configs))
-                    .all()
-                    .get();
+        switch (this) {
+            case DEAD_LETTER -> cluster.createTopic("orders-dlt", topic -> topic.partitions(partitions));
+            case SECOND_LISTENER, STREAMS_JOIN ->
+                cluster.createTopic(this == STREAMS_JOIN ? "payments" : "news", topic -> topic.partitions(partitions));
+            case RESET_TO_LATEST ->
+                // The group has run before, so only a new partition lacks an offset.
+                commitOffsetZero(cluster, partitions);
+            case SHARE_CONSUMER -> {
+                List<AlterConfigOp> configs = List.of(
+                        set("share.auto.offset.reset", "earliest"),
+                        set("share.isolation.level", "read_committed"),
+                        set("share.delivery.count.limit", "10"));
+                cluster.clients()
+                        .admin()
+                        .incrementalAlterConfigs(
+                                Map.of(new ConfigResource(ConfigResource.Type.GROUP, "billing"), configs))
+                        .all()
+                        .get();
+            }
+            default -> {}
         }
         return cluster;
     }

@@ -258,7 +258,7 @@ public final class ExactlyOnce {
      * @param number returns the number of the input record of a row; negative for a row of other origin
      */
     public <T> ExactlyOnce toSink(Supplier<? extends Collection<T>> contents, ToLongFunction<? super T> number) {
-        sink = unused -> contents.get().stream()
+        sink = _ -> contents.get().stream()
                 .map(row -> new Content(number.applyAsLong(row), "", "", RecordText.shown(row)))
                 .toList();
         isTransactional = false;

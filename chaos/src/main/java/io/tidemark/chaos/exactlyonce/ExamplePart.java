@@ -58,7 +58,7 @@ record ExamplePart(List<String> root, @Nullable Object content) {
         }
         return text().map(ExampleText::fields).orElseGet(() -> {
             List<ExampleField> fields = new ArrayList<>();
-            Object unused = SchemaObjects.copy(content, root, field -> {
+            Object _ = SchemaObjects.copy(content, root, field -> {
                 fields.add(field);
                 return field.text();
             });

@@ -166,8 +166,7 @@ class EveryCauseIT extends Bookshop {
                             if (!database.isValid(1)) {
                                 throw e;
                             }
-                            var unused =
-                                    laterAttempts.schedule(() -> run(direct, PAY, order.value()), 45, TimeUnit.SECONDS);
+                            var _ = laterAttempts.schedule(() -> run(direct, PAY, order.value()), 45, TimeUnit.SECONDS);
                         }
                     }))
                     .verdict());

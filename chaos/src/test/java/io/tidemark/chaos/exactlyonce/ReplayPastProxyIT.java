@@ -195,7 +195,7 @@ class ReplayPastProxyIT {
 
     @Test
     void refusesBeforehandWhatAnInstanceSendsToTheServiceOfAnotherTest() throws Exception {
-        try (OtherTest unused = new OtherTest()) {
+        try (var _ = new OtherTest()) {
             assertThat(replay(bank::call).obstacle()).contains("nothing could undo");
             assertThat(bank.requests()).isEqualTo(1);
         }

@@ -223,7 +223,7 @@ class UndescribedIT extends Bookshop {
         run(direct, "create user shop password 'secret' admin");
         JdbcDataSource source = new JdbcDataSource();
         source.setURL(url);
-        test.onlyTrial(KILL).pipeline(1, instance -> handling((order, unused, producer) -> {
+        test.onlyTrial(KILL).pipeline(1, instance -> handling((order, _, producer) -> {
                     try (Connection database = DriverManager.getConnection(
                             instance.jdbcUrl("shop", url + ";USER=nobody").replace(";USER=nobody", ""),
                             "shop",

@@ -155,7 +155,7 @@ class UnexplainedConnectionsIT {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         try (CountingServer ledger = new CountingServer();
                 CountingServer stub = new CountingServer(ledger::call)) {
-            Future<?> unused = timer.scheduleWithFixedDelay(mail::call, 1_500, 300, MILLISECONDS);
+            Future<?> _ = timer.scheduleWithFixedDelay(mail::call, 1_500, 300, MILLISECONDS);
 
             assertThat(questionsAlone(test(instance -> CountingServer.call(route(instance, stub.address())))))
                     .noneMatch(question -> question.contains("without the proxy"));
@@ -198,7 +198,7 @@ class UnexplainedConnectionsIT {
     private static List<String> questionsBeside(Runnable other, ExactlyOnce test) throws Exception {
         ScheduledExecutorService runner = Executors.newScheduledThreadPool(2);
         try {
-            Future<?> unused = runner.scheduleWithFixedDelay(other, 0, 70, MILLISECONDS);
+            var _ = runner.scheduleWithFixedDelay(other, 0, 70, MILLISECONDS);
             return runner.submit(test::verdict).get().questions().stream()
                     .map(OpenQuestion::seen)
                     .toList();

@@ -62,6 +62,6 @@ class WhoWritesIT extends Bookshop {
     }
 
     private void sendWithoutWaiting(long number) {
-        var unused = beside.send(new ProducerRecord<>("bills", "order-" + number));
+        var _ = beside.send(new ProducerRecord<>("bills", "order-" + number));
     }
 }

@@ -26,7 +26,7 @@ final class Buffer {
 
     /** Returns when the timer releases the orders that it holds. */
     Optional<Instant> nextTick() {
-        return Optional.of(tick).filter(unused -> flush != Flush.WINDOW && !held.isEmpty());
+        return Optional.of(tick).filter(_ -> flush != Flush.WINDOW && !held.isEmpty());
     }
 
     /** Takes the orders of a poll, and returns what is to be booked now. */

@@ -266,7 +266,7 @@ final class Generator {
             return correct.with(Flaw.UNGUARDED_EXTRA);
         }
         List<Application> forms = new ArrayList<>();
-        IntStream.range(0, 5).forEach(unused -> forms.add(correct.with(wrongGuard(correct))));
+        IntStream.range(0, 5).forEach(_ -> forms.add(correct.with(wrongGuard(correct))));
         forms.addAll(Collections.nCopies(
                 correct.extra() == Extra.READ_ARCHIVE ? 10 : 1, correct.with(Flaw.UNGUARDED_ARCHIVE)));
         if (correct.handling().rejects()) {

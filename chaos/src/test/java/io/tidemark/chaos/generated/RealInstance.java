@@ -48,7 +48,7 @@ final class RealInstance implements Pipeline {
                 Thread.interrupted();
             }
         } catch (RuntimeException e) {
-            error = Optional.of(e).filter(unused -> ended.getCount() > 0);
+            error = Optional.of(e).filter(_ -> ended.getCount() > 0);
         }
     }
 

@@ -39,7 +39,7 @@ final class Applications {
 
     /** The test ends with the cluster. */
     void beginTest() {
-        var unused = RunningTests.of(topics.cluster).begin("generated");
+        var _ = RunningTests.of(topics.cluster).begin("generated");
         beforeTest = topics.everWritten();
     }
 

@@ -73,7 +73,7 @@ final class Sink implements AutoCloseable {
         CompletableFuture<Written> answer = new CompletableFuture<>();
         Transaction current = transaction;
         unanswered.add(answer);
-        var unused = producer.send(record, (metadata, error) -> {
+        var _ = producer.send(record, (metadata, error) -> {
             if (error == null) {
                 answer.complete(new Written(0, metadata.offset(), key, value, current));
             } else {

@@ -66,7 +66,7 @@ class EffectsIT {
 
         @KafkaListener(id = "redeem", topics = "redeem")
         void redeem(String voucher) {
-            var unused = kafka.send(spent.add(voucher) ? "granted" : "refused", voucher);
+            var _ = kafka.send(spent.add(voucher) ? "granted" : "refused", voucher);
         }
 
         @KafkaListener(id = "charges", topics = "charges")

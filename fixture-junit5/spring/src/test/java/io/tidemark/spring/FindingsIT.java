@@ -75,7 +75,7 @@ class FindingsIT {
 
     @Test
     void aProvokedErrorHidesNeitherAWrongTopicNorALaterError() throws Exception {
-        try (ConfigurableApplicationContext unused = new SpringApplicationBuilder(Dividing.class)
+        try (var _ = new SpringApplicationBuilder(Dividing.class)
                 .web(WebApplicationType.NONE)
                 .run(
                         "--spring.kafka.consumer.bootstrap-servers=" + cluster.bootstrapServers(),
@@ -134,8 +134,7 @@ class FindingsIT {
 
     @Test
     void streamsWithAStoreHasNoFindingUntilItsThreadDies() throws Exception {
-        try (KafkaStreams unused =
-                streams(100, orders -> counted(orders.peek((key, order) -> Integer.parseInt(order))))) {
+        try (KafkaStreams _ = streams(100, orders -> counted(orders.peek((key, order) -> Integer.parseInt(order))))) {
             send("30");
             assertThat(cluster.topic("counts")).eventually(PATIENCE).hasValues("1");
             assertNothingIsBlamed();
@@ -187,7 +186,7 @@ class FindingsIT {
     private void countOnDisk(Cluster on, int outputs) throws Exception {
         Map<String, String> settings =
                 Map.of("bootstrap.servers", on.bootstrapServers(), "default.dsl.store", "rocksDB");
-        try (KafkaStreams unused = streams(100, FindingsIT::counted, settings)) {
+        try (KafkaStreams _ = streams(100, FindingsIT::counted, settings)) {
             on.clients()
                     .producer(String.class, String.class)
                     .send(new ProducerRecord<>("orders", "alice", "30"))

@@ -22,28 +22,29 @@ public final class JsonWriter {
 
     public void add(JsonValue value) {
         String comma = "";
-        if (value instanceof JsonObject object) {
-            json.append('{');
-            for (Map.Entry<String, JsonValue> field : object.fields()) {
-                json.append(comma);
-                addString(field.getKey());
-                json.append(':');
-                add(field.getValue());
-                comma = ",";
+        switch (value) {
+            case JsonObject object -> {
+                json.append('{');
+                for (Map.Entry<String, JsonValue> field : object.fields()) {
+                    json.append(comma);
+                    addString(field.getKey());
+                    json.append(':');
+                    add(field.getValue());
+                    comma = ",";
+                }
+                json.append('}');
             }
-            json.append('}');
-        } else if (value instanceof JsonArray array) {
-            json.append('[');
-            for (JsonValue element : array.elements()) {
-                json.append(comma);
-                add(element);
-                comma = ",";
+            case JsonArray array -> {
+                json.append('[');
+                for (JsonValue element : array.elements()) {
+                    json.append(comma);
+                    add(element);
+                    comma = ",";
+                }
+                json.append(']');
             }
-            json.append(']');
-        } else if (value instanceof JsonString string) {
-            addString(string.text());
-        } else {
-            json.append(value);
+            case JsonString string -> addString(string.text());
+            default -> json.append(value);
         }
     }
 

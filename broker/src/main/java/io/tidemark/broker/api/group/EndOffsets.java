@@ -46,7 +46,7 @@ final class EndOffsets {
             PartitionRegistration partition = topic.partition(number);
             Endpoint leader = partition == null ? null : image.cluster().liveEndpoint(partition.leader(), listener);
             if (leader != null) {
-                byLeader.computeIfAbsent(leader, unused -> new ArrayList<>())
+                byLeader.computeIfAbsent(leader, _ -> new ArrayList<>())
                         .add(new ListOffsetsPartition()
                                 .setPartitionIndex(number)
                                 .setTimestamp(LATEST_TIMESTAMP));

@@ -33,20 +33,20 @@ final class ShareReplay {
 
     /** Applies a record. Returns false if it does not belong to a share group. */
     boolean replay(CoordinatorRecord record) {
-        if (record.key() instanceof ShareGroupMetadataKey key) {
-            replay(key, (ShareGroupMetadataValue) record.value());
-        } else if (record.key() instanceof ShareGroupMemberMetadataKey key) {
-            replay(key, (ShareGroupMemberMetadataValue) record.value());
-        } else if (record.key() instanceof ShareGroupCurrentMemberAssignmentKey key) {
-            replay(key, (ShareGroupCurrentMemberAssignmentValue) record.value());
-        } else if (record.key() instanceof ShareGroupTargetAssignmentMetadataKey key) {
-            replay(key, (ShareGroupTargetAssignmentMetadataValue) record.value());
-        } else if (record.key() instanceof ShareGroupTargetAssignmentMemberKey key) {
-            replay(key, (ShareGroupTargetAssignmentMemberValue) record.value());
-        } else if (record.key() instanceof ShareGroupStatePartitionMetadataKey key) {
-            replay(key, (ShareGroupStatePartitionMetadataValue) record.value());
-        } else {
-            return false;
+        switch (record.key()) {
+            case ShareGroupMetadataKey key -> replay(key, (ShareGroupMetadataValue) record.value());
+            case ShareGroupMemberMetadataKey key -> replay(key, (ShareGroupMemberMetadataValue) record.value());
+            case ShareGroupCurrentMemberAssignmentKey key ->
+                replay(key, (ShareGroupCurrentMemberAssignmentValue) record.value());
+            case ShareGroupTargetAssignmentMetadataKey key ->
+                replay(key, (ShareGroupTargetAssignmentMetadataValue) record.value());
+            case ShareGroupTargetAssignmentMemberKey key ->
+                replay(key, (ShareGroupTargetAssignmentMemberValue) record.value());
+            case ShareGroupStatePartitionMetadataKey key ->
+                replay(key, (ShareGroupStatePartitionMetadataValue) record.value());
+            default -> {
+                return false;
+            }
         }
         return true;
     }

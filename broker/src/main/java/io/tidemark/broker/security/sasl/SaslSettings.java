@@ -66,35 +66,35 @@ public record SaslSettings(List<Mechanism> mechanisms, long failureDelayMs, int 
         String loginConfig = listener.nameOf(name.toLowerCase(Locale.ROOT) + "." + SecurityConfigs.SASL_JAAS_CONFIG);
         String login = listener.ownValuesOf(name).stringOrNull(SecurityConfigs.SASL_JAAS_CONFIG);
         JaasEntry entry = login == null ? null : JaasEntry.parse(loginConfig, login);
-        switch (name) {
+        return switch (name) {
             case PlainMechanism.NAME -> {
                 if (entry == null) {
                     throw new InvalidConfigException("Listener [" + listener + "] enables PLAIN but has no users; set "
                             + loginConfig + "=org.apache.kafka.common.security.plain.PlainLoginModule required"
                             + " user_alice=\"secret\";");
                 }
-                return PlainMechanism.of(entry);
+                yield PlainMechanism.of(entry);
             }
             case OauthBearerMechanism.NAME -> {
                 if (listener.ownValuesOf(name).isGiven(SecurityConfigs.SASL_SERVER_CALLBACK_HANDLER_CLASS)) {
-                    return new OauthBearerMechanism(
+                    yield new OauthBearerMechanism(
                             SignedTokenCheck.of(listener, listener.valuesOf(name), sources.keySets()));
                 }
                 requireNoKeys(listener);
                 SortedMap<String, String> options = entry == null ? Collections.emptySortedMap() : entry.options();
-                return new OauthBearerMechanism(UnsecuredTokenCheck.of(loginConfig, options));
+                yield new OauthBearerMechanism(UnsecuredTokenCheck.of(loginConfig, options));
             }
             default -> {
                 for (ScramHash hash : ScramHash.values()) {
                     if (hash.mechanism().equals(name)) {
-                        return new ScramMechanism(hash, credentials, sources.random());
+                        yield new ScramMechanism(hash, credentials, sources.random());
                     }
                 }
                 throw new InvalidConfigException("Listener [" + listener + "] enables SASL mechanism [" + name
                         + "], which is not supported; set " + SecurityConfigs.SASL_ENABLED_MECHANISMS
                         + " to PLAIN, SCRAM-SHA-256, SCRAM-SHA-512 or OAUTHBEARER, or several of them");
             }
-        }
+        };
     }
 
     /** Kafka ignores the keys then, and accepts tokens that anyone can create. */

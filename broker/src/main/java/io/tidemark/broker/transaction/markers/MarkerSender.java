@@ -185,10 +185,10 @@ public final class MarkerSender implements MetadataListener {
         }
 
         private boolean isSettled(Marker marker, ErrorCode error) {
-            switch (error) {
+            return switch (error) {
                 case NONE, UNSUPPORTED_FOR_MESSAGE_FORMAT, UNSUPPORTED_VERSION -> {
                     onWritten(marker);
-                    return true;
+                    yield true;
                 }
                 case INVALID_PRODUCER_EPOCH, TRANSACTION_COORDINATOR_FENCED -> {
                     LOG.info(
@@ -199,7 +199,7 @@ public final class MarkerSender implements MetadataListener {
                             error);
                     marker.transaction().drop();
                     ending.remove(marker.transaction());
-                    return true;
+                    yield true;
                 }
                 default -> {
                     LOG.debug(
@@ -208,9 +208,9 @@ public final class MarkerSender implements MetadataListener {
                             marker.partition(),
                             error);
                     place(marker);
-                    return false;
+                    yield false;
                 }
-            }
+            };
         }
 
         @Override

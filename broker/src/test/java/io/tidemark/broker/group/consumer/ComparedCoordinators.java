@@ -123,24 +123,33 @@ public final class ComparedCoordinators {
     }
 
     private static String normalized(@Nullable ApiMessage value) {
-        if (value instanceof ConsumerGroupMetadataValue group) {
-            return epoch(group.epoch(), group.metadataHash());
-        } else if (value instanceof ShareGroupMetadataValue group) {
-            return epoch(group.epoch(), group.metadataHash());
-        } else if (value instanceof StreamsGroupMetadataValue group) {
-            return epoch(group.epoch(), group.metadataHash()) + ", topology " + group.validatedTopologyEpoch()
-                    + ", configs " + group.lastAssignmentConfigs();
-        } else if (value instanceof ConsumerGroupCurrentMemberAssignmentValue member) {
-            return member.memberEpoch() + ", " + member.previousMemberEpoch() + ", " + member.state() + ", assigned "
-                    + epochs(member.assignedPartitions()) + ", revoking "
-                    + epochs(member.partitionsPendingRevocation());
-        } else if (value instanceof ConsumerGroupTargetAssignmentMemberValue target) {
-            Map<Uuid, Set<Integer>> partitions = new TreeMap<>();
-            target.topicPartitions()
-                    .forEach(topic -> partitions.put(topic.topicId(), new TreeSet<>(topic.partitions())));
-            return partitions.toString();
+        switch (value) {
+            case ConsumerGroupMetadataValue group -> {
+                return epoch(group.epoch(), group.metadataHash());
+            }
+            case ShareGroupMetadataValue group -> {
+                return epoch(group.epoch(), group.metadataHash());
+            }
+            case StreamsGroupMetadataValue group -> {
+                return epoch(group.epoch(), group.metadataHash()) + ", topology " + group.validatedTopologyEpoch()
+                        + ", configs " + group.lastAssignmentConfigs();
+            }
+            case ConsumerGroupCurrentMemberAssignmentValue member -> {
+                return member.memberEpoch() + ", " + member.previousMemberEpoch() + ", " + member.state()
+                        + ", assigned "
+                        + epochs(member.assignedPartitions()) + ", revoking "
+                        + epochs(member.partitionsPendingRevocation());
+            }
+            case ConsumerGroupTargetAssignmentMemberValue target -> {
+                Map<Uuid, Set<Integer>> partitions = new TreeMap<>();
+                target.topicPartitions()
+                        .forEach(topic -> partitions.put(topic.topicId(), new TreeSet<>(topic.partitions())));
+                return partitions.toString();
+            }
+            case null, default -> {
+                return String.valueOf(value);
+            }
         }
-        return String.valueOf(value);
     }
 
     private static String epoch(int epoch, long hash) {

@@ -230,32 +230,33 @@ final class GroupOracle implements ClusterOracle.BrokerCheck {
         public void onRecord(CoordinatorRecord record) {
             ApiMessage key = record.key();
             ApiMessage value = record.value();
-            if (key instanceof OffsetCommitKey offset && value instanceof OffsetCommitValue committed) {
-                onOffset(offset, committed);
-            } else if (key instanceof GroupMetadataKey group) {
-                onGeneration(group.group(), (GroupMetadataValue) value);
-            } else if (key instanceof ConsumerGroupMetadataKey group) {
-                if (value instanceof ConsumerGroupMetadataValue epoch) {
-                    model(group.groupId()).onEpoch(epoch.epoch());
-                } else {
-                    ConsumerGroupModel old = consumerGroups.remove(group.groupId());
-                    if (old != null && !old.wasEmpty()) {
-                        // A downgrade hands the assignment on, so it excuses no later commit.
-                        everOwned.remove(group.groupId());
+            switch (key) {
+                case OffsetCommitKey offset
+                when value instanceof OffsetCommitValue committed -> onOffset(offset, committed);
+                case GroupMetadataKey group -> onGeneration(group.group(), (GroupMetadataValue) value);
+                case ConsumerGroupMetadataKey group -> {
+                    if (value instanceof ConsumerGroupMetadataValue epoch) {
+                        model(group.groupId()).onEpoch(epoch.epoch());
+                    } else {
+                        ConsumerGroupModel old = consumerGroups.remove(group.groupId());
+                        if (old != null && !old.wasEmpty()) {
+                            // A downgrade hands the assignment on, so it excuses no later commit.
+                            everOwned.remove(group.groupId());
+                        }
+                        onRemoved(group.groupId(), old == null || old.wasEmpty());
                     }
-                    onRemoved(group.groupId(), old == null || old.wasEmpty());
                 }
-            } else if (key instanceof ConsumerGroupTargetAssignmentMetadataKey group
-                    && value instanceof ConsumerGroupTargetAssignmentMetadataValue target) {
-                model(group.groupId()).onTargetEpoch(target.assignmentEpoch());
-            } else if (key instanceof ConsumerGroupCurrentMemberAssignmentKey member) {
-                ConsumerGroupModel group =
-                        value == null ? consumerGroups.get(member.groupId()) : model(member.groupId());
-                if (group != null) {
-                    group.onMember(member.memberId(), (ConsumerGroupCurrentMemberAssignmentValue) value);
+                case ConsumerGroupTargetAssignmentMetadataKey group
+                when value instanceof ConsumerGroupTargetAssignmentMetadataValue target ->
+                    model(group.groupId()).onTargetEpoch(target.assignmentEpoch());
+                case ConsumerGroupCurrentMemberAssignmentKey member -> {
+                    ConsumerGroupModel group =
+                            value == null ? consumerGroups.get(member.groupId()) : model(member.groupId());
+                    if (group != null) {
+                        group.onMember(member.memberId(), (ConsumerGroupCurrentMemberAssignmentValue) value);
+                    }
                 }
-            } else {
-                onStreamsRecord(key, value);
+                default -> onStreamsRecord(key, value);
             }
         }
 

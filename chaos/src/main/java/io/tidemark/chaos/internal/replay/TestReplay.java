@@ -114,7 +114,7 @@ final class TestReplay {
             StoreGuard guard = new StoreGuard(own.stores, logins);
             try (RunScope scope = new RunScope(cluster, true, limits);
                     TemporaryFolder folder = TemporaryFolder.create(Path.of(System.getProperty("java.io.tmpdir")));
-                    LastRestore unused = new LastRestore(own.stores, guard, terms.progress()::note)) {
+                    LastRestore _ = new LastRestore(own.stores, guard, terms.progress()::note)) {
                 List<WatchedInstance> started = StartedApplications.of(cluster).instances();
                 applications.forEach(application -> application.pause(scope));
                 own.sockets.onEndOfTest(started);
@@ -205,7 +205,7 @@ final class TestReplay {
                 (one, other) ->
                         !own.stores.changes(one, other).stream().map(Target::of).allMatch(noise::includes));
         UnproxiedWrites unproxied = new UnproxiedWrites(scope, own.sockets, waived, this::onChangePastProxy);
-        try (Finish unused = unproxied::requireNone) {
+        try (Finish _ = unproxied::requireNone) {
             playBursts(records, timeline, recording, folder, environment, unproxied);
         } finally {
             hasSentInput = unproxied.hasSentInput();
@@ -281,7 +281,7 @@ final class TestReplay {
         ClusterReplayDriver driver =
                 new ClusterReplayDriver(environment, burst, copies, storeChanges, ignored, shared, unproxied, noise);
         ReplaySequence loop = new ReplaySequence(driver, waits, test.patience().toMillis(), ignored);
-        try (Finish unused = driver::abandon) {
+        try (Finish _ = driver::abandon) {
             if (!hasEffect(burst, search, driver, loop)) {
                 return;
             }

@@ -36,7 +36,7 @@ public final class StoreHosts {
             return addresses;
         }
         try {
-            String unused = JdbcUrl.rerouted(name, jdbcUrl, (host, port) -> {
+            String _ = JdbcUrl.rerouted(name, jdbcUrl, (host, port) -> {
                 InetSocketAddress address = InetSocketAddress.createUnresolved(host, port);
                 addresses.add(address);
                 return address;

@@ -57,7 +57,7 @@ class SendersLineIT {
                 if (call.getRequestMethod().equals("GET")) {
                     mails.drainPermits();
                     lookUps.release();
-                    boolean unused = mails.tryAcquire(30, TimeUnit.SECONDS);
+                    var _ = mails.tryAcquire(30, TimeUnit.SECONDS);
                 } else {
                     mails.release();
                 }
@@ -134,7 +134,7 @@ class SendersLineIT {
         Mailer(String servers, URI uri, boolean hasBystander) {
             this.uri = uri;
             this.hasBystander = hasBystander;
-            Future<?> unused = threads.submit(() -> consume(servers));
+            Future<?> _ = threads.submit(() -> consume(servers));
         }
 
         private Void consume(String servers) throws Exception {

@@ -96,7 +96,7 @@ public final class TableScanner implements AutoCloseable {
     public Map<String, String> scan(ObjectName id, int mostRows, Predicate<List<String>> receiver)
             throws SQLException, UnreadableException {
         Map<String, String> gaps = new TreeMap<>();
-        boolean unused = run(id, query -> query.scan(mostRows, SCAN_SECONDS, receiver, gaps));
+        boolean _ = run(id, query -> query.scan(mostRows, SCAN_SECONDS, receiver, gaps));
         return gaps;
     }
 

@@ -43,7 +43,7 @@ public final class JudgedHabits implements AutoCloseable {
 
     /** Ends the habits and judges. Call it directly after the body of the test, while the application still runs. */
     public Judgement end() {
-        try (JudgedHabits unused = this) {
+        try (var _ = this) {
             habits.close();
             judgement.met().addAll(habits.met());
             // First, because a repeated delivery could write a record that was lost.
@@ -63,7 +63,7 @@ public final class JudgedHabits implements AutoCloseable {
     public void close() {
         if (!isClosed.getAndSet(true)) {
             shared.runningTests.decrementAndGet();
-            try (Redeliveries unused = redeliveries) {
+            try (var _ = redeliveries) {
                 habits.close();
             }
         }

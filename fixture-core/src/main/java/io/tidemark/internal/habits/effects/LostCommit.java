@@ -126,7 +126,7 @@ final class LostCommit implements AutoCloseable {
     public void close() {
         // The next test needs the offset also if this one has exceeded its time.
         boolean wasInterrupted = Thread.interrupted();
-        try (RequestObserver unused = commits) {
+        try (var _ = commits) {
             Round last = round;
             boolean hadOwner = last != null && last.isHeld().get();
             if (!restartAt(committedOffset, null)

@@ -84,8 +84,8 @@ final class Redeliveries implements AutoCloseable {
         List<Delivery> handled = new ArrayList<>();
         // A delivery may have only the marker after a record that an earlier test has handled.
         Map<TopicPartition, Long> lastOffsets = new HashMap<>();
-        for (Delivery delivery : lastDeliveries(each ->
-                each.fromOffset() <= lastOffsets.computeIfAbsent(each.partition(), unused -> lastOffsetOf(each)))) {
+        for (Delivery delivery : lastDeliveries(
+                each -> each.fromOffset() <= lastOffsets.computeIfAbsent(each.partition(), _ -> lastOffsetOf(each)))) {
             if (isInTurn(delivery) && canComeAgain(delivery)) {
                 awaitCommit(delivery).ifPresent(record -> handled.add(delivery));
             }

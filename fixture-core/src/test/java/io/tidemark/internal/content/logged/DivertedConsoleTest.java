@@ -40,7 +40,7 @@ class DivertedConsoleTest {
     @Test
     void divertsItsOwnThreadsAndNoOthers() throws Exception {
         PrintStream cached;
-        try (DivertedConsole unused = divertTo(file)) {
+        try (var _ = divertTo(file)) {
             cached = System.out;
             System.out.printf("own %d%n", 1);
             Thread child = new Thread(() -> {
@@ -84,7 +84,7 @@ class DivertedConsoleTest {
         ForkJoinPool tests = new ForkJoinPool(2);
         CompletableFuture.runAsync(
                         () -> {
-                            try (DivertedConsole unused = divertTo(file)) {
+                            try (var _ = divertTo(file)) {
                                 CompletableFuture<String> done = new CompletableFuture<>();
                                 tests.execute(() -> {
                                     System.out.print("another test");
@@ -107,8 +107,7 @@ class DivertedConsoleTest {
         for (var runner : runners.entrySet()) {
             CompletableFuture.runAsync(
                             () -> {
-                                try (DivertedConsole unused =
-                                        new DivertedConsole(new PrintStream(file, true, UTF_8), true)) {
+                                try (var _ = new DivertedConsole(new PrintStream(file, true, UTF_8), true)) {
                                     CompletableFuture.runAsync(() -> System.out.print(runner.getKey()), otherTest)
                                             .join();
                                 }

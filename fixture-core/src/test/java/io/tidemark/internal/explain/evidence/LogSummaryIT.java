@@ -27,7 +27,7 @@ class LogSummaryIT {
             for (int transaction = 0; transaction < 3; transaction++) {
                 shop.beginTransaction();
                 for (int i = 0; i < 200; i++) {
-                    var unused = shop.send(new ProducerRecord<>("orders", "order-" + i));
+                    var _ = shop.send(new ProducerRecord<>("orders", "order-" + i));
                 }
                 shop.flush();
                 if (transaction == 1) {

@@ -35,7 +35,7 @@ class LostWriteIT {
 
     @AfterEach
     void stop() {
-        try (Cluster unused = cluster) {
+        try (var _ = cluster) {
             habits.close();
             isOver = true;
             application.join();

@@ -54,7 +54,7 @@ class RedeliveriesIT {
 
     @AfterEach
     void stop() {
-        try (Cluster unused = cluster) {
+        try (var _ = cluster) {
             habits.close();
             isOver = true;
             loops.forEach(CompletableFuture::join);
@@ -248,7 +248,7 @@ class RedeliveriesIT {
         Consumer<String, String> billing = consumer("classic");
         onOrder(billing, this::bill, billing::commitSync);
 
-        try (JudgedHabits unused = JudgedHabits.on(cluster, Set.of())) {
+        try (var _ = JudgedHabits.on(cluster, Set.of())) {
             assertThat(judgeAnOrder().of(Kind.GAP)).singleElement().asString().contains("another test");
         }
     }
@@ -256,7 +256,7 @@ class RedeliveriesIT {
     @Test
     void markerAfterTheRecordOfAnEarlierTestIsNoDelivery() throws Exception {
         habits.close();
-        try (ClusterHabits unused = ClusterHabits.on(cluster, Set.of(Habit.OFFSET_GAPS))) {
+        try (var _ = ClusterHabits.on(cluster, Set.of(Habit.OFFSET_GAPS))) {
             producer.send(new ProducerRecord<>("orders", "7", "tea"));
             producer.flush();
         }

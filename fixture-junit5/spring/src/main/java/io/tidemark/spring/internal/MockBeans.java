@@ -74,7 +74,7 @@ final class MockBeans {
         ReflectionUtils.makeAccessible(method);
         Object stubbed = Mockito.lenient().doAnswer(stubbing).when(mock);
         for (ArgumentMatcher<?> matcher : ((MatchableInvocation) stubbing).getMatchers()) {
-            var unused = ArgumentMatchers.argThat(matcher);
+            var _ = ArgumentMatchers.argThat(matcher);
         }
         ReflectionUtils.invokeMethod(method, stubbed, stubbing.getInvocation().getRawArguments());
     }

@@ -31,7 +31,7 @@ public final class PropertyServers {
             return ServiceUrls.isService(text) ? ServiceUrls.serversOf(text) : Stream.empty();
         }
         List<InetSocketAddress> servers = new ArrayList<>();
-        String unused = ServiceUrls.reroutedJdbc("", text, (host, port) -> {
+        String _ = ServiceUrls.reroutedJdbc("", text, (host, port) -> {
             InetSocketAddress server = InetSocketAddress.createUnresolved(host, port);
             servers.add(server);
             return server;

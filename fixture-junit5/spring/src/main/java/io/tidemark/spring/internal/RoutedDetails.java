@@ -90,7 +90,7 @@ final class RoutedDetails {
     }
 
     private String uniqueName(String name, String beanName) {
-        return beansByName.computeIfAbsent(name, unused -> beanName).equals(beanName) ? name : beanName;
+        return beansByName.computeIfAbsent(name, _ -> beanName).equals(beanName) ? name : beanName;
     }
 
     private boolean isDeclaredAsInterface(String beanName) {

@@ -111,7 +111,7 @@ public final class SharedDatabases implements SharedRun.Part {
     /** Returns the URL that a data source is to use, before it is rerouted. */
     String urlOf(String name, ServiceBeans.Login login) {
         if (ServiceUrls.isEmbeddedH2(login.url())) {
-            String first = urls.computeIfAbsent(name, unused -> keptOpen(name, login));
+            String first = urls.computeIfAbsent(name, _ -> keptOpen(name, login));
             return scope.serveH2(first);
         }
         if (login.url().contains(":mem") && !login.url().contains("//")) {

@@ -134,7 +134,7 @@ public final class TestSetup implements SharedRun.Part {
                 CachedContexts.bootstrapperOf(testClass).buildMergedContextConfiguration();
         Set<ContextCustomizer> customizers = new LinkedHashSet<>(merged.getContextCustomizers());
         customizers.removeIf(one -> ONLY_FOR_THE_TEST.contains(one.getClass().getSimpleName()));
-        customizers.add((context, unused) -> {
+        customizers.add((context, _) -> {
             context.addBeanFactoryPostProcessor(beans -> {
                 // As late as possible, because the consumers of a new context have only just begun to join.
                 requireAlone(input);

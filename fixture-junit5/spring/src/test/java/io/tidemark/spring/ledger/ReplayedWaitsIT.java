@@ -174,7 +174,7 @@ class ReplayedWaitsIT {
                 jdbc.update("merge into payment values (?)", order);
             } catch (DataAccessException e) {
                 if (number < 3) {
-                    Future<?> unused = retries.schedule(() -> attempt(order, done, number + 1), 2, TimeUnit.SECONDS);
+                    Future<?> _ = retries.schedule(() -> attempt(order, done, number + 1), 2, TimeUnit.SECONDS);
                     return;
                 }
             }

@@ -111,7 +111,7 @@ final class Shops {
         private static final Duration PERIOD = Duration.ofSeconds(5);
 
         void scheduleOn(TaskScheduler scheduler) {
-            Future<?> unused = scheduler.scheduleWithFixedDelay(
+            Future<?> _ = scheduler.scheduleWithFixedDelay(
                     this::confirm, Instant.now().plus(PERIOD), PERIOD);
         }
     }

@@ -30,7 +30,7 @@ final class Finding {
     }
 
     void add(String test, Observation seen) {
-        byTest.computeIfAbsent(test, unused -> new ArrayList<>()).add(seen);
+        byTest.computeIfAbsent(test, _ -> new ArrayList<>()).add(seen);
     }
 
     Observation worst() {

@@ -20,7 +20,7 @@ public final class OldLauncherListener implements TestExecutionListener {
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
         try {
-            var unused = plan.getConfigurationParameters();
+            var _ = plan.getConfigurationParameters();
         } catch (NoSuchMethodError beforeLauncher18) {
             // An empty request has the system properties and those of junit-platform.properties.
             var parameters = LauncherDiscoveryRequestBuilder.request().build().getConfigurationParameters();

@@ -111,8 +111,8 @@ final class RunReport {
     }
 
     private void add(String test, Observation seen) {
-        sections.computeIfAbsent(seen.section(), unused -> new LinkedHashMap<>())
-                .computeIfAbsent(Finding.keyOf(seen), unused -> new Finding())
+        sections.computeIfAbsent(seen.section(), _ -> new LinkedHashMap<>())
+                .computeIfAbsent(Finding.keyOf(seen), _ -> new Finding())
                 .add(test, seen);
     }
 

@@ -97,7 +97,7 @@ final class HabitCheck {
     synchronized void judge() {
         Closing closing = new Closing();
         begun.forEach(each -> closing.run(() -> {
-            try (JudgedHabits unused = each.habits()) {
+            try (var _ = each.habits()) {
                 if (!repetitions.isRepetition()) {
                     judge(each);
                 }

@@ -35,8 +35,7 @@ record LossTrial(int clusterNumber, Risk risk, long position, long firstRunMs) {
 
     void run(List<Cluster> clusters, ExtensionContext test, TestRun.Body method) throws Throwable {
         CompletableFuture<String> loss = new CompletableFuture<>();
-        try (RiskWatch unused =
-                        risk.provoke(clusters.get(clusterNumber), new RiskWatch.Trial(position, loss::complete));
+        try (RiskWatch _ = risk.provoke(clusters.get(clusterNumber), new RiskWatch.Trial(position, loss::complete));
                 Interruption interruption = new Interruption()) {
             loss.completeOnTimeout("", 2 * firstRunMs + SPARE_MS, TimeUnit.MILLISECONDS)
                     .thenRun(interruption);

@@ -134,7 +134,7 @@ public final class ObjectJson {
                 if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0
                         && !field.getName().contains("$")) {
                     try {
-                        boolean unused = field.trySetAccessible();
+                        var _ = field.trySetAccessible();
                         fields.putIfAbsent(field.getName(), field.get(value));
                     } catch (IllegalAccessException e) {
                         throw new IllegalArgumentException(

@@ -127,7 +127,7 @@ final class TrialLogs extends OutputStream {
                 }
             } catch (IOException e) {
                 // Better no log than one with a secret.
-                boolean unused = file.toFile().delete();
+                var _ = file.toFile().delete();
             }
         }
     }

@@ -70,7 +70,7 @@ final class RedisScan implements RedisReader.Receiver {
         HeldTable table = keys.table(key.isExpiring());
         HeldTable.Reading reading = readingOf(table);
         long before = reading.heldBytes();
-        boolean unused = reading.add(row);
+        var _ = reading.add(row);
         room -= table.place() == null ? reading.heldBytes() - before : 0;
     }
 

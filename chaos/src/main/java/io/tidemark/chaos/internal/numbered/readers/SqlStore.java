@@ -339,7 +339,7 @@ final class SqlStore implements Store {
         }
         try {
             TableScanner.Shape shape = open.describe(id, id.name());
-            Map<String, String> unused = open.scan(id, mostRows, row -> {
+            Map<String, String> _ = open.scan(id, mostRows, row -> {
                 for (int index = 0; index < row.size(); index++) {
                     if (!shape.times()
                             .contains(shape.empty().columns().get(index).name())) {

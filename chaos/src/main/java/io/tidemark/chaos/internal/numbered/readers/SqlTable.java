@@ -76,7 +76,7 @@ final class SqlTable {
             if (held.place() == null && scanner.count(id, most) > most) {
                 held.giveUp(HeldTable.tooManyRows(most));
             } else if (!scan(scanner, now.empty(), room)) {
-                boolean unused = scan(scanner, now.empty(), room);
+                var _ = scan(scanner, now.empty(), room);
             }
 
             failure = "";

@@ -177,7 +177,7 @@ final class RedisConnection implements Closeable {
 
     @Override
     public void close() {
-        try (Socket unused = socket) {
+        try (var _ = socket) {
             socket = null;
         } catch (IOException e) {
             LoggerFactory.getLogger(RedisConnection.class)

@@ -42,7 +42,7 @@ final class HttpRecording {
     /** Waits briefly for the rest of the body, because a server may answer without reading it. */
     HttpCall answered(int status) {
         try {
-            boolean unused = finished.await(BODY_MS, TimeUnit.MILLISECONDS);
+            var _ = finished.await(BODY_MS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

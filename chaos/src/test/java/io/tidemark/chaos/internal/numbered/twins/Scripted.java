@@ -80,7 +80,7 @@ abstract class Scripted {
         long startMs = nowMs;
         List<Snapshot> snapshots = new ArrayList<>();
         for (int count : List.of(1, 1, 1, 2)) {
-            IntStream.range(0, count).forEach(unused -> round(-1, -1));
+            IntStream.range(0, count).forEach(_ -> round(-1, -1));
             snapshots.add(snapshot());
         }
         baseline = new Baseline(startMs, snapshots, List.copyOf(writes), Set.of());
@@ -146,7 +146,7 @@ abstract class Scripted {
         for (int position = 0; position < Rounds.SIZE; position++) {
             long number = send();
             IntStream.range(0, position == lost ? 0 : position == repeated ? 2 : 1)
-                    .forEach(unused -> application.accept(number));
+                    .forEach(_ -> application.accept(number));
         }
     }
 

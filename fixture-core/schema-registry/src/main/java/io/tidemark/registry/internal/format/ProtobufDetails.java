@@ -75,17 +75,15 @@ record ProtobufDetails(Map<String, ProtobufDetails> children) {
 
     /** {@code (a).b = 1} and {@code (a) = {b: 1}} lead to the same tree. */
     private void addOption(ProtobufText text, Object value) {
-        if (value instanceof OptionElement option) {
-            child("option " + simple(option.getName())).addOption(text, option.getValue());
-        } else if (value instanceof Map<?, ?> members) {
-            members.forEach(
-                    (name, member) -> child("option " + simple(name.toString())).addOption(text, member));
-        } else if (value instanceof List<?> elements) {
-            elements.forEach(element -> addOption(text, element));
-        } else if (value instanceof OptionElement.OptionPrimitive primitive) {
-            addOption(text, primitive.getValue());
-        } else {
-            child(text.string(value).value());
+        switch (value) {
+            case OptionElement option ->
+                child("option " + simple(option.getName())).addOption(text, option.getValue());
+            case Map<?, ?> members ->
+                members.forEach((name, member) ->
+                        child("option " + simple(name.toString())).addOption(text, member));
+            case List<?> elements -> elements.forEach(element -> addOption(text, element));
+            case OptionElement.OptionPrimitive primitive -> addOption(text, primitive.getValue());
+            default -> child(text.string(value).value());
         }
     }
 
