@@ -19,6 +19,7 @@ import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
@@ -277,6 +278,23 @@ class IncidentsIT {
             consumer.subscribe(List.of("bills"));
             while (consumer.poll(Duration.ofMillis(100)).isEmpty()) {}
         }
+    }
+
+    static class SeeksBack extends Reading {
+        @Test
+        void reads() throws Exception {
+            readABill();
+            consumer.seek(new TopicPartition("bills", 0), 0);
+            while (consumer.poll(Duration.ofMillis(100)).isEmpty()) {}
+            consumer.commitSync();
+            consumer.close();
+            throw new IllegalStateException("charged twice");
+        }
+    }
+
+    @Test
+    void failureNamesARecordThatTheApplicationHasGoneBackTo() {
+        run(Incident.REFUSED, SeeksBack.class).failedAt("reads", "has fetched bills-0 from offset 0 again");
     }
 
     /** Polls in a thread of its own, and commits half a second after the record. An error of that commit may end its loop. */

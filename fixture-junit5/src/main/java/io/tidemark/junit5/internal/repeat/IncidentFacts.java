@@ -1,11 +1,15 @@
 package io.tidemark.junit5.internal.repeat;
 
+import io.tidemark.internal.habits.incidents.Audit;
 import io.tidemark.internal.habits.incidents.AuditFinding;
 import io.tidemark.internal.habits.incidents.Hit;
+import io.tidemark.internal.nodes.account.Account;
+import io.tidemark.internal.nodes.account.Seek;
 import io.tidemark.internal.nodes.account.When;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** The sentences that Tidemark adds to a failure after an incident. They say what has happened, and not why the test has failed. */
 final class IncidentFacts {
@@ -23,23 +27,37 @@ final class IncidentFacts {
      * Says what the audit has seen.
      *
      * @param findings of all clients, the worst first
-     * @param isComplete false if the audit could not check all
      */
-    static String ofAudit(long stallMs, List<AuditFinding> findings, boolean isComplete, ClientRows rows) {
-        StringJoiner text = new StringJoiner(" ").add("The clients were held up for " + seconds(stallMs) + ".");
-        findings.stream().limit(MOST_FINDINGS).forEachOrdered(finding -> text.add(sentenceOf(finding, rows)));
-        if (findings.size() > MOST_FINDINGS) {
-            text.add("The audit has " + (findings.size() - MOST_FINDINGS) + " more findings.");
+    static String ofAudit(Hit hit, Audit.Result result, List<AuditFinding> findings, ClientRows rows) {
+        List<String> seen = Stream.concat(
+                        findings.stream().map(finding -> sentenceOf(finding, rows)), ownSeeks(hit, result.account()))
+                .distinct()
+                .toList();
+        StringJoiner text =
+                new StringJoiner(" ").add("The clients were held up for " + seconds(hit.stallMs(result.account())) + ".");
+        seen.stream().limit(MOST_FINDINGS).forEachOrdered(text::add);
+        if (seen.size() > MOST_FINDINGS) {
+            text.add("There are " + (seen.size() - MOST_FINDINGS) + " more such facts.");
         }
-        if (!isComplete) {
+        if (!result.gaps().isEmpty()) {
             text.add("The audit could not check all clients.");
         } else if (findings.stream().noneMatch(finding -> finding.type().isHarm())) {
-            text.add(
-                    findings.isEmpty()
-                            ? "The audit has seen no harm, and no repeated record."
-                            : "The audit has seen no harm.");
+            text.add("The audit has seen no harm.");
         }
         return text.toString();
+    }
+
+    /** Names the records that a consumer has gone back to by itself, as Spring's error handler does. The audit has no finding for those. */
+    private static Stream<String> ownSeeks(Hit hit, Account account) {
+        return account.seeks().stream()
+                .filter(seek -> seek.origin() == Seek.Origin.OWN && hit.begin().isBefore(seek.when()))
+                .filter(seek -> account.deliveries().stream()
+                        .anyMatch(first -> first.clientId().equals(seek.clientId())
+                                && first.partition().equals(seek.partition())
+                                && first.when().isBefore(seek.when())
+                                && first.covers(seek.offset())))
+                .map(seek -> "The consumer [" + seek.clientId() + "] has fetched " + seek.partition() + " from offset "
+                        + seek.offset() + " again.");
     }
 
     /** Only a repetition without an incident tells whether a silent consumer is stuck, so this does not call it that. */

@@ -252,16 +252,15 @@ final class IncidentTrial implements AutoCloseable {
                         .publish(into);
             });
         }
-        long stallMs = hit.stallMs(result.account());
         if (attempt.found().cells().stream().anyMatch(Cell::isHit)) {
-            attempt.found().addStall(stallMs);
+            attempt.found().addStall(hit.stallMs(result.account()));
         }
         return new Attempt(
                 struck,
                 attempt.found(),
                 attempt.silence(),
                 IncidentFacts.of(hit, audit.start()) + " "
-                        + IncidentFacts.ofAudit(stallMs, findings, result.gaps().isEmpty(), rows));
+                        + IncidentFacts.ofAudit(hit, result, findings, rows));
     }
 
     private boolean hasOwnFaults() {
