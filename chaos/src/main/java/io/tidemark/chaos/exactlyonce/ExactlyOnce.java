@@ -721,7 +721,8 @@ public final class ExactlyOnce {
      *
      * <p>The wait for a missing output ends early if the output must be in order, and a later record with the same key
      * has come out. If it is only likely that the output will not come, the test prints a hint and goes on waiting. The wait
-     * begins again with each output, so a slow application only makes the verdict longer.
+     * begins again with each output, so a slow application only makes the verdict longer. A running instance is restarted only
+     * after this time, and output that only such a restart brings is an open question.
      */
     public ExactlyOnce patience(Duration patience) {
         this.patience = Deadline.capped(patience);
@@ -760,7 +761,7 @@ public final class ExactlyOnce {
 
     /**
      * Sets a script that is played while the application runs. After the script, the rest of the input is sent, and
-     * instances that it stopped or killed are started again.
+     * instances that it stopped or killed are started again. An instance that ends at one of its faults is restarted, as in a trial.
      *
      * <p>A fault of the script, such as the kill of a broker or a triggered request fault, puts the application to the test if that
      * has work in flight: a write or a commit without an answer, or fetched input that is not committed.

@@ -70,7 +70,7 @@ public final class ExactlyOnceRun implements AutoCloseable {
      * example because a paused broker does not answer its clients, is killed, as orchestrators do.
      */
     public ExactlyOnceRun stop(int instance) {
-        run.instances.stop(instance);
+        run.stop(instance);
         return this;
     }
 
@@ -87,7 +87,7 @@ public final class ExactlyOnceRun implements AutoCloseable {
      * is aborted 5 seconds after the new instance has initialized a transactional producer.
      */
     public ExactlyOnceRun kill(int instance) {
-        run.instances.kill(instance);
+        run.kill(instance);
         return this;
     }
 

@@ -148,6 +148,11 @@ record PipelineProgram(Pipeline pipeline, Optional<WatchedInstance> watched) imp
     }
 
     @Override
+    public Optional<Crash> crash() {
+        return pipeline instanceof ProcessPipeline process ? process.crash() : Optional.empty();
+    }
+
+    @Override
     public void requireRunning() {
         if (pipeline instanceof ProcessPipeline process) {
             process.requireRunning();

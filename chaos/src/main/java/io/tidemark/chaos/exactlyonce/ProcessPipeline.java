@@ -1,5 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.chaos.internal.engine.run.Program;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.secrets.KnownSecrets;
 import io.tidemark.internal.nodes.backends.process.JvmCommand;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,6 +45,7 @@ final class ProcessPipeline implements Pipeline {
     private boolean hasEnded;
     private boolean isFailureThrown;
     private @Nullable String failure;
+    private volatile Optional<Program.Crash> crash = Optional.empty();
 
     private ProcessPipeline(String name, Launcher launcher) {
         this.name = name;
@@ -97,6 +100,11 @@ final class ProcessPipeline implements Pipeline {
         return program == null ? "The program " + name + " has not started" : program.lastOutput();
     }
 
+    /** See {@link Program#crash}. */
+    Optional<Program.Crash> crash() {
+        return crash;
+    }
+
     synchronized boolean isGivenUp() {
         return failure != null;
     }
@@ -149,6 +157,9 @@ final class ProcessPipeline implements Pipeline {
             return;
         }
         exited.kill();
+        if (crash.isEmpty() && exited.hasFailed()) {
+            crash = Optional.of(new Program.Crash(exited.lastOutput(), SystemTime.nanos()));
+        }
         if (!restarts) {
             LOG.info("{}", lastOutput());
             hasEnded = true;

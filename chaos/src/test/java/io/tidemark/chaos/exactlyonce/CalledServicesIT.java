@@ -35,13 +35,17 @@ class CalledServicesIT extends Bookshop {
     }
 
     @Test
-    void serviceThatNeverRecoversIsRestarted() throws Exception {
+    @Tag("long")
+    void serviceThatNeverRecoversIsAskedAbout() throws Exception {
         ExactlyOnceVerdict verdict = calls(WithOneConnection::new)
                 .only(ClientFault.BROKEN_CONNECTION)
-                .patience(Duration.ofHours(1))
+                .patience(SHORT_PATIENCE)
                 .verdict();
 
-        assertThat(verdict.assertHolds().report()).contains("then restarted");
+        assertThat(verdict.conclusion()).as(verdict.report()).isEqualTo(Conclusion.SHOWN_NOTHING);
+        assertThat(verdict.questions())
+                .extracting(OpenQuestion::difference)
+                .containsExactly("a restart after a broken connection to db");
     }
 
     @Test

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.slf4j.LoggerFactory;
 
 /** Tests that the restart of an instance whose output has stopped neither hides a loss nor counts as its survival. */
 @Tag("slow")
@@ -50,15 +51,15 @@ class SilentInstanceIT extends Bookshop {
         ExactlyOnceVerdict verdict = failingSend((started, consumer, order) -> pause(started, Duration.ofHours(1)))
                 .verdict();
 
-        assertThat(verdict.conclusion()).as(verdict.report()).isEqualTo(Conclusion.SHOWN_NOTHING);
-        assertThat(verdict.questions())
-                .extracting(OpenQuestion::difference)
-                .containsExactly("a restart after " + TRIAL);
+        assertAsksAboutTheRestart(verdict);
     }
 
     @Test
-    void instanceThatKeepsSeekingBackIsRestartedWithoutAQuestion() throws Exception {
+    void instanceThatKeepsSeekingBackIsAskedAboutWithItsLastError() throws Exception {
+        test.patience(PATIENCE);
+
         ExactlyOnceVerdict verdict = judge((started, consumer, order) -> {
+            LoggerFactory.getLogger("billing").warn("Trying again", new IllegalStateException("still fenced"));
             TopicPartition partition = new TopicPartition(order.topic(), order.partition());
             consumer.seek(partition, order.offset());
             consumer.commitSync();
@@ -70,19 +71,34 @@ class SilentInstanceIT extends Bookshop {
             throw new Application.Death();
         });
 
-        assertThat(verdict.assertHolds().report()).contains("then restarted");
-        assertThat(verdict.questions()).isEmpty();
+        assertAsksAboutTheRestart(verdict);
+        assertThat(verdict.report()).contains("Its last error was [java.lang.IllegalStateException: still fenced");
     }
 
     @Test
-    void instanceThatHasLeftItsGroupIsRestartedWithoutAQuestion() throws Exception {
+    void backOffWithinThePatienceIsNotCutShort() throws Exception {
+        ExactlyOnceVerdict verdict = judge((started, consumer, order) -> {
+            for (long endNanos = System.nanoTime() + 9_000_000_000L; System.nanoTime() < endNanos; ) {
+                consumer.seek(new TopicPartition(order.topic(), order.partition()), order.offset());
+                started.poll(consumer);
+            }
+            // The next consumer begins at the committed offset.
+            throw new Application.Death();
+        });
+
+        assertThat(verdict.assertHolds().report()).doesNotContain("restarted");
+    }
+
+    @Test
+    void instanceThatHasLeftItsGroupAndKeepsItsConsumerIsAskedAbout() throws Exception {
+        test.patience(PATIENCE);
+
         ExactlyOnceVerdict verdict = judge((started, consumer, order) -> {
             consumer.unsubscribe();
             pause(started, Duration.ofHours(1));
         });
 
-        assertThat(verdict.assertHolds().report()).contains("then restarted");
-        assertThat(verdict.questions()).isEmpty();
+        assertAsksAboutTheRestart(verdict);
     }
 
     @Test
@@ -154,6 +170,13 @@ class SilentInstanceIT extends Bookshop {
                 }
             }
         }
+    }
+
+    private static void assertAsksAboutTheRestart(ExactlyOnceVerdict verdict) {
+        assertThat(verdict.conclusion()).as(verdict.report()).isEqualTo(Conclusion.SHOWN_NOTHING);
+        assertThat(verdict.questions())
+                .extracting(OpenQuestion::difference)
+                .containsExactly("a restart after " + TRIAL);
     }
 
     private ExactlyOnceVerdict judge(OnError onError) throws Exception {

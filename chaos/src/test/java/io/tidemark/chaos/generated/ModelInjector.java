@@ -109,6 +109,16 @@ final class ModelInjector implements Injector {
     public void awaitSource() {}
 
     @Override
+    public boolean restartEnded() {
+        return false;
+    }
+
+    @Override
+    public boolean needsNewInput() {
+        return false;
+    }
+
+    @Override
     public Ended close() {
         return new Ended(List.of(), List.of(), false);
     }

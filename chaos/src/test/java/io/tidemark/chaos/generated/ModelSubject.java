@@ -8,7 +8,6 @@ import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import io.tidemark.chaos.internal.engine.waiting.Fact;
 import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
-import io.tidemark.chaos.internal.engine.waiting.Uncommitted;
 import io.tidemark.chaos.internal.numbered.described.Observation.Input;
 import io.tidemark.chaos.internal.numbered.described.Observation.InputFate;
 import io.tidemark.chaos.internal.numbered.recording.ApplicationUnderTest;
@@ -23,7 +22,6 @@ import io.tidemark.chaos.internal.time.Time;
 import io.tidemark.internal.habits.effects.Times;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,11 +100,6 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
 
     void disturb() {
         isDisturbed = true;
-    }
-
-    @Override
-    public boolean isDisturbed() {
-        return isDisturbed;
     }
 
     int kills() {
@@ -385,11 +378,6 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
     }
 
     @Override
-    public long serviceRequests() {
-        return backend.network.requests();
-    }
-
-    @Override
     public boolean holdsOnlyMemoryAndFiles() {
         return true;
     }
@@ -400,24 +388,20 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
     }
 
     @Override
-    public Set<Fact> diagnose(Duration silence) {
-        Set<Fact> facts = EnumSet.noneOf(Fact.class);
-        if (isDisturbed) {
-            facts.add(Fact.DISTURBED);
-        }
-        if (isAtRest()) {
-            facts.add(Fact.AT_REST);
-        }
-        if (backend.committed == backend.position
-                || !new Uncommitted(backend.committed, false, -1, false, false).mayBeDropped()) {
-            facts.add(Fact.RESTART_HIDES_NOTHING);
-        }
-        return facts;
+    public Optional<String> lastError() {
+        return Optional.empty();
+    }
+
+    @Override
+    public Set<Fact> diagnose() {
+        return isDisturbed ? Set.of(Fact.DISTURBED) : Set.of();
     }
 
     @Override
     public void restart(RecoveryDecision how) {
-        restartCleanly();
+        if (isDisturbed) {
+            restartCleanly();
+        }
     }
 
     @Override

@@ -46,8 +46,8 @@ enum Mutant {
             376),
     RULE_6_RESTART_COUNTS_AS_SURVIVAL(
             "engine/waiting/Recovery",
-            "if (seen.contains(Fact.RESTART_HIDES_NOTHING)) {",
-            "if (true) {",
+            "return RecoveryDecision.SEND_MORE;",
+            "return restart(RecoveryDecision.RESTART_FINISHED);",
             JudgeProperties.Property.HARM_NEVER_PASSES,
             53),
     LOOP_GIVES_UP_AT_THE_FIRST_SILENCE(

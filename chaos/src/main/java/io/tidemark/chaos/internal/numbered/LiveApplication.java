@@ -13,8 +13,8 @@ import io.tidemark.chaos.internal.numbered.described.LongTransactions;
 import io.tidemark.chaos.internal.numbered.described.Observation.Input;
 import io.tidemark.chaos.internal.numbered.recording.ApplicationUnderTest;
 import io.tidemark.chaos.internal.time.Time;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -23,6 +23,7 @@ final class LiveApplication implements ApplicationUnderTest {
     final Description test;
     final Traffic traffic;
     final Instances instances;
+    final InstanceEnds ends;
     final SeededInput input;
     final InputFates fates;
     private final Time time;
@@ -33,6 +34,7 @@ final class LiveApplication implements ApplicationUnderTest {
             Description test,
             Traffic traffic,
             Instances instances,
+            InstanceEnds ends,
             SeededInput input,
             InputFates fates,
             Time time,
@@ -41,6 +43,7 @@ final class LiveApplication implements ApplicationUnderTest {
         this.test = test;
         this.traffic = traffic;
         this.instances = instances;
+        this.ends = ends;
         this.input = input;
         this.fates = fates;
         this.time = time;
@@ -147,18 +150,8 @@ final class LiveApplication implements ApplicationUnderTest {
     }
 
     @Override
-    public long serviceRequests() {
-        return traffic.services().exchanges();
-    }
-
-    @Override
     public int starts() {
         return instances.starts();
-    }
-
-    @Override
-    public boolean isDisturbed() {
-        return instances.hasDisturbed();
     }
 
     @Override
@@ -180,16 +173,21 @@ final class LiveApplication implements ApplicationUnderTest {
     }
 
     @Override
-    public Set<Fact> diagnose(Duration silence) {
-        return new Diagnostics(this).diagnose(silence);
+    public Optional<String> lastError() {
+        return ends.lastError();
+    }
+
+    @Override
+    public Set<Fact> diagnose() {
+        return new Diagnostics(this).diagnose();
     }
 
     @Override
     public void restart(RecoveryDecision how) {
-        switch (how) {
-            case RESTART_ALL -> instances.restartAll();
-            case RESTART_FINISHED -> instances.restartFinished();
-            default -> instances.restartDisturbed();
+        if (how == RecoveryDecision.RESTART_FINISHED) {
+            instances.restartFinished();
+        } else {
+            instances.restartDisturbed();
         }
     }
 

@@ -46,6 +46,7 @@ final class LiveInjector implements Injector {
     private final Set<String> usualOverlaps = new HashSet<>();
 
     private @Nullable Armed armed;
+    private @Nullable NewInput atEndOfFault;
     private List<String> keys = List.of();
     private List<String> printedBeforeRestart = List.of();
     private int starts;
@@ -94,6 +95,7 @@ final class LiveInjector implements Injector {
     @Override
     public void arm(Trial trial, boolean holdsBack) {
         live.beginLog(trial.name());
+        live.ends.beginTrial(trial.shortName());
         starts = live.instances.starts();
         restarts = live.instances.restarts();
         keys = workload.begin(trial.name(), holdsBack);
@@ -156,6 +158,7 @@ final class LiveInjector implements Injector {
                 .hit()
                 .map(hit -> live.instances.disturb(hit.instance(), () -> faultInjector.end(trial, hit, isAtOutput)))
                 .orElseGet(() -> trial.missed(isAtOutput));
+        atEndOfFault = new NewInput(live);
         if (!trial.isKill() && result.outcome() != Outcome.NOT_REACHED) {
             note.accept(result.story());
             if (!trial.fault().has(StepFault.Trait.COVERED_BY_LATER_INPUT)) {
@@ -183,6 +186,20 @@ final class LiveInjector implements Injector {
             }.await();
             calls.requireAccepting(live.test.patience());
         });
+    }
+
+    @Override
+    public boolean restartEnded() {
+        return live.ends.restartAll(live.time());
+    }
+
+    @Override
+    public boolean needsNewInput() {
+        boolean isNeeded = !Objects.requireNonNull(atEndOfFault).hasReachedEachConsumer();
+        if (isNeeded) {
+            live.time().until(Timing.REBALANCE, () -> live.areGroupsStable(true));
+        }
+        return isNeeded;
     }
 
     @Override

@@ -51,6 +51,7 @@ public final class VerdictRun implements AutoCloseable {
     private final Progress progress;
     private final RunOutput output;
     private final LoggedExceptions logged;
+    private final InstanceEnds ends;
     private final List<DescribedOutput> described;
     private final List<OutputCheck> checks = new ArrayList<>();
     private final InputFates fates;
@@ -75,6 +76,7 @@ public final class VerdictRun implements AutoCloseable {
         gateways.intercept(traffic);
         this.output = new RunOutput(() -> ClusterSecrets.of(test.cluster()));
         this.logged = new LoggedExceptions(instances);
+        this.ends = new InstanceEnds(test, traffic, instances, output);
         this.progress = new Progress("ExactlyOnce", traffic::joining, output::print);
         progress.beSparing();
         this.waits = new SupervisedWaits(this::supervise);
@@ -83,7 +85,7 @@ public final class VerdictRun implements AutoCloseable {
             test.stages().forEach(stage -> instances.add(stage.instances(), stage.factory()));
             this.input = new SeededInput(test, traffic, instances);
             this.fates = new InputFates(test, traffic.topics(), input, waits, checks);
-            this.application = new LiveApplication(test, traffic, instances, input, fates, waits, output, logged);
+            this.application = new LiveApplication(test, traffic, instances, ends, input, fates, waits, output, logged);
             RunState.Terms terms = new RunState.Terms(
                     test.policy(),
                     test.selection(),
@@ -112,7 +114,9 @@ public final class VerdictRun implements AutoCloseable {
 
     private void supervise() {
         cluster.requireNoHalt();
-        instances.supervise(hasWork());
+        boolean hasWork = hasWork();
+        instances.supervise(hasWork);
+        ends.supervise(hasWork);
     }
 
     /** Returns true if output was outstanding at the last look. Effects that are not learned yet are due until the input is read. */
@@ -134,6 +138,7 @@ public final class VerdictRun implements AutoCloseable {
     public void begin() {
         gateways.shortenWaits();
         instances.startAll();
+        ends.begin();
         if (test.effects() != null) {
             gateways.shortenFetches();
         }
@@ -142,6 +147,7 @@ public final class VerdictRun implements AutoCloseable {
             progress.doing("playing the script");
             fates.beginErrors();
             scriptFaults.begin();
+            ends.beginScript();
         }
     }
 
@@ -188,6 +194,16 @@ public final class VerdictRun implements AutoCloseable {
             described.forEach(DescribedOutput::requireRecognized);
         }
         return holds;
+    }
+
+    public void stop(int instance) {
+        ends.onFault();
+        instances.stop(instance);
+    }
+
+    public void kill(int instance) {
+        ends.onFault();
+        instances.kill(instance);
     }
 
     public void killBroker(int brokerId) {
@@ -246,6 +262,8 @@ public final class VerdictRun implements AutoCloseable {
                             + " read_committed consumers (" + open + "). Its producer has to commit or abort it"));
         }
         progress.doing("stopping the application and reading its output");
+        ends.finish(waits);
+        ends.report(run.coverage);
         instances.stopAll();
         instances.abandonTransactions();
         gateways.requireAlive();
@@ -271,6 +289,9 @@ public final class VerdictRun implements AutoCloseable {
         boolean isComplete = run.resumption.goOn(hasLearned);
         Trials trials = new Trials(run, new LiveInjector(application, run, workload, events::note));
         input.source().ifPresent(source -> source.expectFaults(true));
+        if (isComplete && !run.isBroken()) {
+            ends.beginTrials(waits);
+        }
         isComplete = isComplete && trials.run();
         input.source().ifPresent(source -> source.expectFaults(false));
         if (test.isTransactional()) {
@@ -303,6 +324,7 @@ public final class VerdictRun implements AutoCloseable {
         // instances.
         try (output;
                 logged;
+                ends;
                 fates;
                 input;
                 gateways;

@@ -16,14 +16,10 @@ public final class BackOffClock {
     /** HikariCP notices a broken connection only after 500 ms without use. */
     static final long RECOVERY_MS = 600;
 
-    /** The time for the fetch before an attempt, and for the attempt itself. */
-    private static final long ATTEMPT_MS = 5_000;
-
     private final LongSupplier nowMs;
     private final Map<Thread, Long> skippedMs = new WeakHashMap<>();
     private final Map<Thread, Long> skippedInOutageMs = new HashMap<>();
     private final Set<Thread> held = new HashSet<>();
-    private final Map<Thread, Long> lastAttemptsMs = new WeakHashMap<>();
     private long outageEndMs = Long.MIN_VALUE;
     private boolean retriesAtOnce;
 
@@ -54,12 +50,6 @@ public final class BackOffClock {
     /** Returns the threads whose next attempt is due after the outage; none while any thread still has attempts to make in it. */
     public synchronized Set<Thread> held() {
         return held.containsAll(skippedInOutageMs.keySet()) ? Set.copyOf(held) : Set.of();
-    }
-
-    /** Returns true if a thread has yet to make its last attempt. A restart would hide what it does if that one fails too. */
-    public synchronized boolean awaitsLastAttempt() {
-        return lastAttemptsMs.entrySet().stream()
-                .anyMatch(due -> due.getKey().isAlive() && nowMs.getAsLong() < due.getValue() + ATTEMPT_MS);
     }
 
     /** Begins the retries of one record or batch in the calling thread. */
@@ -104,9 +94,6 @@ public final class BackOffClock {
                         ? intendedMs + Math.max(0, skippedMs() - skippedBeforeMs)
                         : awaitsPool ? shortMs : intendedMs;
                 skippedMs.merge(thread, intendedMs - Math.max(wantedMs, heldMs), Long::sum);
-                if (isBeforeLastAttempt) {
-                    lastAttemptsMs.put(thread, startMs + Math.max(wantedMs, heldMs));
-                }
                 return Math.max(0, wantedMs - heldMs);
             }
         }

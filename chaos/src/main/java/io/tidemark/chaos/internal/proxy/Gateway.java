@@ -20,6 +20,7 @@ import io.tidemark.broker.transport.Network.FrameHandler;
 import io.tidemark.broker.transport.Network.Link;
 import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.internal.proxy.SessionCleanup.Member;
+import io.tidemark.chaos.internal.time.SystemTime;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -30,10 +31,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -65,6 +68,9 @@ public final class Gateway {
     private final Map<Member, String> members = new LinkedHashMap<>();
 
     private final Map<Link, Timer> idleAfterCut = new HashMap<>();
+    /** When each client has closed a connection, unless the broker or a fault has ended a later one. By {@code client.id}. */
+    private final Map<String, Long> closedNanos = new HashMap<>();
+
     private final ServicePorts services = new ServicePorts(this);
     private final InstanceThreads threads = new InstanceThreads();
     private final GatewayActivity activity = new GatewayActivity();
@@ -200,6 +206,23 @@ public final class Gateway {
     /** Returns the number of open connections to brokers. */
     public int kafkaConnections() {
         return (int) links.keySet().stream().filter(Link::isOpen).count();
+    }
+
+    /**
+     * Returns when some clients have themselves closed their last connection; empty if one is open, or if the broker or a fault has ended it.
+     *
+     * @param clientIds accepts their {@code client.id}
+     * @param onlyOfConsumers true to leave out the connections of a producer with the same id
+     */
+    public OptionalLong closedNanos(Predicate<String> clientIds, boolean onlyOfConsumers) {
+        boolean isOpen = links.entrySet().stream()
+                .filter(link -> link.getKey().isOpen())
+                .map(Map.Entry::getValue)
+                .anyMatch(link -> clientIds.test(link.clientId()) && (link.isOfConsumer() || !onlyOfConsumers));
+        return closedNanos.entrySet().stream()
+                .filter(closed -> !isOpen && clientIds.test(closed.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .max();
     }
 
     /** Returns the groups that the instance has joined so far. */
@@ -389,6 +412,11 @@ public final class Gateway {
         public void onClosed(Link client, @Nullable Throwable cause) {
             GatewayLink link = links.get(client);
             if (link != null) {
+                if (link.isBroken()) {
+                    closedNanos.remove(link.clientId());
+                } else {
+                    closedNanos.put(link.clientId(), SystemTime.nanos());
+                }
                 link.onClientClosed();
                 held.pass(link, () -> links.remove(client));
             }

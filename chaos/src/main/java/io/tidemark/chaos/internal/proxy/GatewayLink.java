@@ -47,6 +47,8 @@ final class GatewayLink implements Exchange.Connection {
 
     private String clientId = "";
     private boolean isReset;
+    private boolean isClosedByBroker;
+    private boolean isOfConsumer;
 
     /**
      * A request that was forwarded to the broker, or refused.
@@ -66,6 +68,16 @@ final class GatewayLink implements Exchange.Connection {
     /** Returns the {@code client.id} of the last request; empty before the first. */
     String clientId() {
         return clientId;
+    }
+
+    /** Returns true if it has carried a fetch, or a request that joins a group. */
+    boolean isOfConsumer() {
+        return isOfConsumer;
+    }
+
+    /** Returns true if the broker or a fault has ended it. */
+    boolean isBroken() {
+        return isReset || isClosedByBroker;
     }
 
     void onRequest(ByteBuf frame) {
@@ -100,6 +112,7 @@ final class GatewayLink implements Exchange.Connection {
         }
         Exchange exchange = new Exchange(gateway, this, apiKey, header, frame);
         clientId = exchange.clientId();
+        isOfConsumer |= apiKey == ApiKey.FETCH || apiKey == ApiKey.SHARE_FETCH || RequestParser.JOINS.contains(apiKey);
         boolean hasAnswer = !(exchange.request() instanceof ProduceRequest produce && produce.acks() == 0);
         Sent sent = new Sent(
                 apiKey,
@@ -266,6 +279,7 @@ final class GatewayLink implements Exchange.Connection {
 
         @Override
         public void onClosed(Link link, @Nullable Throwable cause) {
+            isClosedByBroker = true;
             pass(cause == null ? client::close : client::reset);
         }
     }

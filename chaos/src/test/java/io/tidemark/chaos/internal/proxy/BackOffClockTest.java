@@ -18,7 +18,6 @@ class BackOffClockTest {
     void withoutAnOutageOnlyTheFirstPauseIsShortAndTheLastMakesUpForIt() {
         assertThat(pauses(3, 3_000)).containsExactly(600L, 3_000L, 5_400L);
         assertThat(pauses(1, 3_000)).containsExactly(3_000L);
-        assertThat(clock.awaitsLastAttempt()).isTrue();
     }
 
     @Test
@@ -26,7 +25,6 @@ class BackOffClockTest {
         clock.beginOutage(Duration.ofSeconds(10));
 
         assertThat(pauses(3, 3_000)).containsExactly(0L, 0L, 0L);
-        assertThat(clock.awaitsLastAttempt()).isFalse();
     }
 
     @Test

@@ -10,11 +10,6 @@ import java.util.function.Predicate;
 final class ConsumerThreads {
     private static final String CONSUMER = "org.apache.kafka.clients.consumer.KafkaConsumer";
 
-    /** The classes in which Spring for Apache Kafka retries a batch, and backs off before it retries a record. */
-    private static final Set<String> RETRYING = Set.of(
-            "org.springframework.kafka.listener.ErrorHandlingUtils",
-            "org.springframework.kafka.listener.FailedRecordTracker");
-
     private final Set<Thread> polling = new HashSet<>();
 
     /** Notes which of the threads of the instance are in a consumer now. */
@@ -39,12 +34,6 @@ final class ConsumerThreads {
                         frame -> frame.getClassName().equals("java.util.concurrent.ThreadPoolExecutor")
                                 && frame.getMethodName().equals("getTask"))
                 && !has(stack, frame -> frame.getClassName().endsWith("$DelayedWorkQueue"));
-    }
-
-    /** Returns true if a thread is between two attempts at records that it keeps in memory. */
-    boolean areRetrying() {
-        return polling.stream()
-                .anyMatch(thread -> has(thread.getStackTrace(), frame -> RETRYING.contains(frame.getClassName())));
     }
 
     private static boolean has(StackTraceElement[] stack, Predicate<StackTraceElement> frame) {

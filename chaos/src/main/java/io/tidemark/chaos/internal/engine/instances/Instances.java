@@ -51,6 +51,7 @@ public final class Instances implements AutoCloseable {
     private final Consumer<String> note;
     private volatile TimeLimit limit = TimeLimit.NONE;
     private volatile boolean isShutDown;
+    private Consumer<StartedInstance> beforeRestart = ended -> {};
     private boolean isSinkHidden;
     /** The instance whose traffic a fault may be holding; -1 for none. */
     private int target = -1;
@@ -109,6 +110,11 @@ public final class Instances implements AutoCloseable {
     /** Lets the waits for the end of an instance end at a limit. */
     public void limitWaitsBy(TimeLimit ofRun) {
         limit = ofRun;
+    }
+
+    /** Sets what is told of an instance that has ended by itself, just before its restart. */
+    public void whenEnded(Consumer<StartedInstance> listener) {
+        beforeRestart = listener;
     }
 
     private Duration patience() {
@@ -408,9 +414,25 @@ public final class Instances implements AutoCloseable {
                 if (!isDisturbed) {
                     countEnd(started);
                 }
-                restart(started, "has ended");
+                restartEnded(started);
             }
         }
+    }
+
+    /** Restarts an instance that has ended by itself. */
+    public void restartEnded(StartedInstance started) {
+        beforeRestart.accept(started);
+        restart(started, "has ended");
+    }
+
+    /** Returns true if a fault may be holding the traffic of an instance, or has cut it. */
+    public boolean isUnderFault(StartedInstance started) {
+        return started.instance() == target || started.isCut();
+    }
+
+    /** Returns true if an instance has ended when it had done some work, as a job does. */
+    public boolean isJob() {
+        return isJob;
     }
 
     /** Returns true if a consumer in this JVM has closed all its clients. Unless that is enough, its threads have ended too. */
@@ -456,17 +478,17 @@ public final class Instances implements AutoCloseable {
         return consumers;
     }
 
+    /** Returns true if an instance in this JVM has polled, and each thread that was seen to do so has ended. */
+    public boolean hasLostItsThreads(StartedInstance started) {
+        return consumersOf(started).areGone();
+    }
+
     /** Returns true if no consumer of an instance can go on from its position. */
     public boolean hasLostItsConsumers(StartedInstance started) {
         return started.pipeline().hasEnded()
                 || traffic.of(started.instance()).group().hasLeft()
                 || hasFinished(started, true)
-                || consumersOf(started).areGone();
-    }
-
-    /** Returns true if an instance in this JVM is between two attempts at records that it keeps in memory. */
-    public boolean isRetrying(StartedInstance started) {
-        return consumersOf(started).areRetrying();
+                || hasLostItsThreads(started);
     }
 
     /** Returns true if a job has closed its clients after some work, but has left a thread running. */
@@ -478,14 +500,14 @@ public final class Instances implements AutoCloseable {
     /** Restarts the jobs that have closed their clients. */
     public void restartFinished() {
         isJob = true;
-        killable(started -> hasFinished(started, true)).forEach(started -> restart(started, "has ended"));
+        killable(started -> hasFinished(started, true)).forEach(this::restartEnded);
     }
 
     /** Restarts only the instances that say that they have ended. */
     public void restartEnded() {
         running().stream()
                 .filter(started -> started.pipeline().hasEnded() && !started.isCut())
-                .forEach(started -> restart(started, "has ended"));
+                .forEach(this::restartEnded);
     }
 
     /** Returns true if {@link #restartDisturbed} would restart an instance. */
@@ -508,7 +530,8 @@ public final class Instances implements AutoCloseable {
         killable(which).forEach(started -> restart(started, "may have stopped working"));
     }
 
-    private boolean isDisturbed(StartedInstance started) {
+    /** Returns true if an instance has lived through the fault of a trial. */
+    public boolean isDisturbed(StartedInstance started) {
         return slot(started.instance()).isDisturbed;
     }
 

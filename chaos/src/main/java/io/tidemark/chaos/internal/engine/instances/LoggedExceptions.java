@@ -47,7 +47,7 @@ public final class LoggedExceptions implements AutoCloseable {
     }
 
     /** Two instances in one JVM register their clients under the same names. */
-    private static boolean isAboutMetrics(Throwable thrown) {
+    static boolean isAboutMetrics(Throwable thrown) {
         return thrown.getClass().getName().equals("javax.management.InstanceAlreadyExistsException");
     }
 

@@ -5,6 +5,7 @@ import io.tidemark.chaos.internal.engine.traffic.Traffic;
 import io.tidemark.chaos.internal.proxy.Gateway;
 import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +46,13 @@ public record StartedInstance(int instance, Program pipeline, Gateway gateway) {
     /** Returns true if one of its threads creates, uses or closes a client of Kafka. It is alive then, even without a connection. */
     boolean isInClient() {
         return gateway.threads().members().stream().map(Thread::getStackTrace).anyMatch(InstanceShutdown::isInClient);
+    }
+
+    /** Returns its living platform threads, without those of Kafka's clients. */
+    public List<Thread> ownThreads() {
+        return gateway.threads().members().stream()
+                .filter(thread -> !thread.getName().startsWith("kafka-"))
+                .toList();
     }
 
     /** Cuts the connections of the instance, if this has not happened yet. */

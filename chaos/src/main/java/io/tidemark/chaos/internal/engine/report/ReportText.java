@@ -39,6 +39,7 @@ public final class ReportText {
                         report.trials().stream()
                                 .filter(TrialResult::wasInjected)
                                 .map(TrialResult::story))
+                + section("ended", ends(report).stream())
                 + section("not tried", byReason(report.gaps(Gap.Kind.NOT_TRIED)).stream())
                 + section("not checked", byReason(report.gaps(Gap.Kind.NOT_CHECKED)).stream())
                 + (report.page().isEmpty() ? "" : "\n  page: " + report.page());
@@ -131,6 +132,17 @@ public final class ReportText {
                 .add(gap.what()));
         return byReason.entrySet().stream()
                 .map(same -> String.join(", ", same.getValue()) + ": " + same.getKey())
+                .toList();
+    }
+
+    /** Returns a line for each error of which instances have ended, with the first of these ends. */
+    static List<String> ends(Report report) {
+        Map<String, List<Gap>> byError = report.gaps(Gap.Kind.ENDED).stream()
+                .collect(Collectors.groupingBy(Gap::why, LinkedHashMap::new, Collectors.toList()));
+        return byError.values().stream()
+                .map(same -> same.get(0).what()
+                        + (same.size() == 1 ? "" : " (the first of several such ends)")
+                        + ". " + same.get(0).why())
                 .toList();
     }
 

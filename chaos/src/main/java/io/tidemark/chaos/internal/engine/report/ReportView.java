@@ -120,6 +120,7 @@ public record ReportView(
         Map<String, Function<Report, List<String>>> parts = new LinkedHashMap<>();
         parts.put("Compared", Report::compared);
         parts.put("Set aside", Report::setAside);
+        parts.put("Instances that have ended", ReportText::ends);
         parts.put("Suspected", ReportText::suspicions);
         parts.put("Faults that were not tried", run -> ReportText.byReason(run.gaps(Gap.Kind.NOT_TRIED)));
         parts.put("Not checked", run -> ReportText.byReason(run.gaps(Gap.Kind.NOT_CHECKED)));

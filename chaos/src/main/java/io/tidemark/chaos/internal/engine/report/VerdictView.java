@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 public final class VerdictView {
     private static final int MAX_REASONS = 3;
     private static final int MAX_SUSPICIONS = 2;
+    private static final int MAX_ENDS = 5;
 
     private VerdictView() {}
 
@@ -45,9 +46,10 @@ public final class VerdictView {
                 ReportView.listsOf(List.of(report), shown));
     }
 
-    /** Says what may explain a failure. A run without mistakes and questions says what it has left out. */
+    /** Says which instances have ended, and what may explain a failure. A run without mistakes and questions says what it has left out. */
     private static List<String> notesOf(Report report) {
         List<String> notes = new ArrayList<>();
+        ReportText.ends(report).stream().limit(MAX_ENDS).forEach(end -> notes.add("Ended: " + end));
         List<TrialResult> left = report.trials().stream()
                 .filter(trial -> trial.outcome() == TrialResult.Outcome.NOT_NEEDED)
                 .toList();

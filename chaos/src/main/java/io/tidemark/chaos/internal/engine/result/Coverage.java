@@ -138,6 +138,11 @@ public final class Coverage {
         gaps.add(new Gap(Gap.Kind.NOT_SHOWN, "", why));
     }
 
+    /** Records that an instance has ended by itself after a fault. */
+    public void ended(String what, String error) {
+        gaps.add(new Gap(Gap.Kind.ENDED, what, error));
+    }
+
     public void notChecked(String what, String why) {
         gaps.add(new Gap(Gap.Kind.NOT_CHECKED, what, why));
     }

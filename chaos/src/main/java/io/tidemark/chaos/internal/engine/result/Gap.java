@@ -20,6 +20,8 @@ public record Gap(Kind kind, String what, String why) {
         NOT_TRIED,
         /** A limit of the verdict applies to this application. */
         NOT_CHECKED,
+        /** An instance has ended by itself, so the verdict relies on a supervisor. The error is in {@code why}. */
+        ENDED,
         /** A replay has counted something once or not at all, by the rule in {@code what}. */
         RELIED_ON,
         /** The input of a replay cannot show the mistake in {@code what}. */

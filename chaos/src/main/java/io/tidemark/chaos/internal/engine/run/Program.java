@@ -2,6 +2,7 @@ package io.tidemark.chaos.internal.engine.run;
 
 import io.tidemark.chaos.internal.engine.result.Coverage;
 import io.tidemark.chaos.internal.proxy.Gateway;
+import java.util.Optional;
 
 /** An instance of the application, as the test has described it. */
 public interface Program {
@@ -25,6 +26,12 @@ public interface Program {
 
     /** Returns what a process has printed last; empty for an application in this JVM. */
     String lastOutput();
+
+    /** Returns the first exit of a process with a code other than 0, also if it has been started again since. */
+    Optional<Crash> crash();
+
+    /** An error of an instance, and when it has met it. */
+    record Crash(String error, long nanos) {}
 
     /** Creates the program for each start of an instance. */
     @FunctionalInterface

@@ -2,7 +2,6 @@ package io.tidemark.chaos.internal.engine.traffic;
 
 import io.tidemark.chaos.internal.proxy.Exchange;
 import io.tidemark.chaos.internal.proxy.Gateway;
-import io.tidemark.chaos.internal.time.SystemTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +23,7 @@ public final class Deliveries {
      * @param rewinds how often in a row it has sought back to that offset
      */
     public record Last(
-            String partition,
-            Gateway gateway,
-            String clientId,
-            long endOffset,
-            long rewoundOffset,
-            int rewinds,
-            long rewoundNanos) {}
+            String partition, Gateway gateway, String clientId, long endOffset, long rewoundOffset, int rewinds) {}
 
     synchronized void onRequest(Exchange exchange) {
         Map<List<String>, Long> known = fetchOffsets.computeIfAbsent(exchange.gateway(), none -> new HashMap<>());
@@ -50,13 +43,12 @@ public final class Deliveries {
         hasRepeated |= before != null && Math.min(fromOffset, delivery.lastOffset()) < before.endOffset;
         Last now;
         if (before == null || before.gateway != gateway || !before.clientId.equals(clientId)) {
-            now = new Last(partition, gateway, clientId, endOffset, -1, 0, 0);
+            now = new Last(partition, gateway, clientId, endOffset, -1, 0);
         } else if (fromOffset < before.endOffset) {
             int rewinds = fromOffset == before.rewoundOffset ? before.rewinds + 1 : 1;
-            now = new Last(partition, gateway, clientId, endOffset, fromOffset, rewinds, SystemTime.nanos());
+            now = new Last(partition, gateway, clientId, endOffset, fromOffset, rewinds);
         } else {
-            now = new Last(
-                    partition, gateway, clientId, endOffset, before.rewoundOffset, before.rewinds, before.rewoundNanos);
+            now = new Last(partition, gateway, clientId, endOffset, before.rewoundOffset, before.rewinds);
         }
         byPartition.put(partition, now);
     }

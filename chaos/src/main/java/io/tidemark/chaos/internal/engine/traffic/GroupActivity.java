@@ -10,6 +10,7 @@ import io.tidemark.chaos.internal.proxy.Exchange;
 import io.tidemark.chaos.internal.time.SystemTime;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,10 @@ public final class GroupActivity {
     private final Predicate<String> isWorking;
 
     private final Map<Member, State> members = new HashMap<>();
+    /** Also those that have left. */
+    private final Set<Member> everMembers = new HashSet<>();
+
+    private final Set<String> fetchingClients = new HashSet<>();
     private final Map<Exchange, Sent> unanswered = new WeakHashMap<>();
     private Membership membership = Membership.NONE;
     private boolean mustRejoin;
@@ -70,6 +75,7 @@ public final class GroupActivity {
 
         if (api == ApiKey.FETCH || api == ApiKey.SHARE_FETCH) {
             hasPolled = true;
+            fetchingClients.add(exchange.clientId());
             fetchNanos = exchangeNanos;
             return Optional.empty();
         }
@@ -89,6 +95,7 @@ public final class GroupActivity {
             changeNanos = exchangeNanos;
             return Optional.empty();
         }
+        everMembers.add(member);
         State state = members.computeIfAbsent(member, first -> new State());
         membership =
                 counts || membership == Membership.NONE ? HEARTBEATS.getOrDefault(api, Membership.CLASSIC) : membership;
@@ -179,6 +186,15 @@ public final class GroupActivity {
     /** Returns true if its consumers have left the groups that process input. */
     public synchronized boolean hasLeft() {
         return leaves > 0 && members.keySet().stream().noneMatch(member -> isWorking.test(member.group()));
+    }
+
+    /** Returns the {@code client.id} of each consumer that has been in a group that processes input, or else of each that has fetched. */
+    public synchronized Set<String> consumers() {
+        Set<String> ofGroups = everMembers.stream()
+                .filter(member -> isWorking.test(member.group()))
+                .map(Member::clientId)
+                .collect(Collectors.toSet());
+        return ofGroups.isEmpty() ? Set.copyOf(fetchingClients) : ofGroups;
     }
 
     /** Returns true if it has ever asked for records. */

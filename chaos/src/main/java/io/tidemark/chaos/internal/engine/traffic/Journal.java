@@ -7,7 +7,6 @@ import io.tidemark.chaos.internal.engine.result.Moment;
 import io.tidemark.chaos.internal.proxy.Exchange;
 import io.tidemark.chaos.internal.proxy.Gateway;
 import io.tidemark.chaos.internal.time.SystemTime;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -27,7 +26,6 @@ public final class Journal {
     private final Map<Gateway, Map<String, Long>> inTransaction = new WeakHashMap<>();
 
     private final Map<String, Long> committed = new HashMap<>();
-    private final Map<String, Long> advancedNanos = new HashMap<>();
     private final Map<String, Long> delivered = new HashMap<>();
     private boolean hasRedeliveredCommitted;
     private long advances;
@@ -129,7 +127,6 @@ public final class Journal {
                 entry.commits.forEach((partition, offset) -> {
                     if (offset > committed(partition)) {
                         advances++;
-                        advancedNanos.put(partition, SystemTime.nanos());
                     }
                 });
                 committed.putAll(entry.commits);
@@ -171,21 +168,9 @@ public final class Journal {
         return !committed.isEmpty();
     }
 
-    public synchronized boolean hasCommitsIn(String topic) {
-        return committed.keySet().stream()
-                .anyMatch(partition ->
-                        partition.substring(0, partition.lastIndexOf('-')).equals(topic));
-    }
-
     /** Returns the offset that an instance has committed last; 0 if none has. */
     public synchronized long committed(String partition) {
         return committed.getOrDefault(partition, 0L);
-    }
-
-    /** Returns true if the committed offset of a partition has risen within this time. */
-    public synchronized boolean hasAdvancedWithin(String partition, Duration time) {
-        Long nanos = advancedNanos.get(partition);
-        return nanos != null && !SystemTime.hasPassed(time, nanos);
     }
 
     /** Returns a number that rises when records below these end offsets are first delivered, and when they are committed. */

@@ -14,6 +14,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -213,6 +215,19 @@ public final class Traffic implements Interceptor {
     public boolean isDisconnected(int instance, Duration time) {
         InstanceActivity activity = of(instance);
         return activity.group().isSilentFor(time) && gateways.call(activity.gateway::kafkaConnections) == 0;
+    }
+
+    /** Returns when an instance has closed the last of the consumers that read its input; empty if one is open. */
+    public OptionalLong consumersClosedNanos(int instance) {
+        InstanceActivity activity = of(instance);
+        Set<String> consumers = activity.group().consumers();
+        boolean hasLeft = activity.group().hasLeft();
+        return gateways.call(() -> activity.gateway.closedNanos(consumers::contains, hasLeft));
+    }
+
+    /** Returns true if an instance that commits its offsets has begun a batch, and has not committed it. */
+    public synchronized boolean isInBatch(int instance) {
+        return hasUncommittedWork(instance) && of(instance).isInBatch();
     }
 
     private LearnedSteps stage(int stage) {

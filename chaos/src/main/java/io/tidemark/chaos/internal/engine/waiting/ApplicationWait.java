@@ -83,8 +83,7 @@ public abstract class ApplicationWait {
         return false;
     }
 
-    /** @param silence for how long nothing that is missing has come */
-    protected Set<Fact> diagnose(Duration silence) {
+    protected Set<Fact> diagnose() {
         return Set.of();
     }
 
@@ -132,7 +131,7 @@ public abstract class ApplicationWait {
         if (decision == RecoveryDecision.EXAMINE) {
             return !cannotComplete(open);
         }
-        decision = decision == RecoveryDecision.DIAGNOSE ? open.onDiagnosis(diagnose(open.silence())) : decision;
+        decision = decision == RecoveryDecision.DIAGNOSE ? open.onDiagnosis(diagnose()) : decision;
         if (decision != RecoveryDecision.WAIT) {
             completeMs = null;
             carryOut(decision);

@@ -7,7 +7,4 @@ import java.util.Set;
 public final class EarlierStalls {
     /** The faults after which the application was silent for the whole patience. Each is an open question now. */
     final Set<String> openFaults = new HashSet<>();
-
-    /** True if its pool has kept a broken connection until a restart, as HikariCP does with those of H2. */
-    boolean neverReconnects;
 }

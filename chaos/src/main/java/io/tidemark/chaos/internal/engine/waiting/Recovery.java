@@ -7,16 +7,9 @@ import java.util.Set;
  * One wait for missing output: looks and diagnoses in, decisions out. The driver ends the wait when nothing is missing.
  *
  * <pre>
- *              stalled, and a restart may hide a loss: SEND_MORE
- *   WAITING ------------------------------------------------------> PROMPTED
- *      |                                                               |
- *      +-------------------------------+-------------------------------+
- *                                      |  stalled, and a restart hides nothing: RESTART
- *                                      |  out of patience: RESTART_IN_DOUBT
- *                                      v
- *                                  RESTARTED
+ *            stalled: SEND_MORE                out of patience: RESTART_IN_DOUBT
+ *   WAITING --------------------> PROMPTED -------------------------------------> RESTARTED
  *
- *   any state, once:  the records are kept nowhere: RESTART_ALL
  *   any state:        out of patience, and a job has finished: RESTART_FINISHED
  *   any state:        out of patience, and nothing is left to try: GIVE_UP or GIVE_UP_UNPROVEN
  * </pre>
@@ -36,7 +29,6 @@ public final class Recovery {
     private final EarlierStalls earlierStalls;
 
     private State state = State.WAITING;
-    private boolean hasRestartedAll;
     private boolean hasRestartedFinished;
     private int leastMissing = Integer.MAX_VALUE;
     private boolean expectsMoreMissing;
@@ -78,8 +70,8 @@ public final class Recovery {
             examinedNanos = elapsedNanos;
         }
         boolean isExaminationDue = hasPassed(timeouts.quiet(), examinedNanos);
-        boolean isDiagnosisDue = (isOutOfPatience() || isSilentFor(timeouts.quiet()) || hasStalled())
-                && hasPassed(Timeouts.BETWEEN_DIAGNOSES, diagnosedNanos);
+        boolean isDiagnosisDue =
+                (isOutOfPatience() || hasStalled()) && hasPassed(Timeouts.BETWEEN_DIAGNOSES, diagnosedNanos);
         // They take turns, so that slow looks starve neither.
         if (isExaminationDue && (!isDiagnosisDue || examinedNanos <= diagnosedNanos)) {
             examinedNanos = elapsedNanos;
@@ -96,41 +88,28 @@ public final class Recovery {
     /** Answers the {@code DIAGNOSE} of the last look. */
     public RecoveryDecision onDiagnosis(Set<Fact> seen) {
         diagnosedNanos = elapsedNanos;
-        boolean isDue = isOutOfPatience()
-                || (hasStalled() && !seen.contains(Fact.ACTIVE))
-                || (seen.contains(Fact.CUT_OFF) && earlierStalls.neverReconnects && isSilentFor(timeouts.quiet()));
-        boolean isIdle =
-                seen.contains(Fact.AT_REST) && isSilentFor(timeouts.quiet().multipliedBy(2));
-        if (seen.contains(Fact.KEPT_NOWHERE) && !hasRestartedAll && (isDue || isIdle)) {
-            hasRestartedAll = true;
-            return restart(RecoveryDecision.RESTART_ALL, seen);
-        }
-        if (isDue && seen.contains(Fact.DISTURBED) && state != State.RESTARTED) {
-            return helpDisturbed(seen);
+        if ((isOutOfPatience() || hasStalled()) && seen.contains(Fact.DISTURBED) && state != State.RESTARTED) {
+            return helpDisturbed();
         }
         if (!isOutOfPatience()) {
             return RecoveryDecision.WAIT;
         }
         if (seen.contains(Fact.FINISHED) && !hasRestartedFinished) {
             hasRestartedFinished = true;
-            return restart(RecoveryDecision.RESTART_FINISHED, seen);
+            return restart(RecoveryDecision.RESTART_FINISHED);
         }
         return seen.contains(Fact.UNRESPONSIVE) ? RecoveryDecision.GIVE_UP_UNPROVEN : RecoveryDecision.GIVE_UP;
     }
 
-    private RecoveryDecision helpDisturbed(Set<Fact> seen) {
-        if (seen.contains(Fact.RESTART_HIDES_NOTHING)) {
-            state = State.RESTARTED;
-            return restart(RecoveryDecision.RESTART, seen);
-        }
+    private RecoveryDecision helpDisturbed() {
         // A second long wait could only raise the same question again.
         boolean isOpen = earlierStalls.openFaults.contains(fault) && state == State.PROMPTED;
         if (isOutOfPatience() || (isOpen && hasPassed(timeouts.stalled(), progressNanos))) {
             state = State.RESTARTED;
             earlierStalls.openFaults.add(fault);
-            return restart(RecoveryDecision.RESTART_IN_DOUBT, seen);
+            return restart(RecoveryDecision.RESTART_IN_DOUBT);
         }
-        if (state == State.WAITING && hasStalled()) {
+        if (state == State.WAITING) {
             state = State.PROMPTED;
             onInput();
             return RecoveryDecision.SEND_MORE;
@@ -138,21 +117,15 @@ public final class Recovery {
         return RecoveryDecision.WAIT;
     }
 
-    private RecoveryDecision restart(RecoveryDecision how, Set<Fact> seen) {
-        earlierStalls.neverReconnects |= seen.contains(Fact.CUT_OFF);
+    private RecoveryDecision restart(RecoveryDecision how) {
         outputNanos = elapsedNanos;
         progressNanos = elapsedNanos;
         return how;
     }
 
-    /** Returns for how long no missing output has come. */
-    public Duration silence() {
-        return Duration.ofNanos(elapsedNanos - outputNanos);
-    }
-
-    /** Returns true if a restart of all instances has not brought the output. */
-    public boolean suspectsLoss() {
-        return hasRestartedAll && isSilentFor(timeouts.quiet());
+    /** Returns true if no missing output has come for a while, counted from the last restart. */
+    public boolean hasStalled() {
+        return hasPassed(timeouts.stalled(), outputNanos);
     }
 
     /** Of several long gaps in a row only the first is left out: the looks themselves are slow. */
@@ -166,14 +139,6 @@ public final class Recovery {
 
     private boolean isOutOfPatience() {
         return hasPassed(timeouts.patience(), progressNanos);
-    }
-
-    private boolean hasStalled() {
-        return isSilentFor(timeouts.stalled());
-    }
-
-    private boolean isSilentFor(Duration time) {
-        return hasPassed(time, outputNanos);
     }
 
     private boolean hasPassed(Duration time, long sinceNanos) {

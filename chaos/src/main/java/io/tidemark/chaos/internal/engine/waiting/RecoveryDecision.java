@@ -9,12 +9,8 @@ public enum RecoveryDecision {
     DIAGNOSE,
     /** Send more input. An instance that has dropped records then commits past them, which proves the loss. */
     SEND_MORE,
-    /** Restart the disturbed instances. That hides no loss. */
-    RESTART,
     /** Restart the disturbed instances. If the output then comes, the application has not survived by itself. */
     RESTART_IN_DOUBT,
-    /** Restart all instances, which shows whether a file has the missing records. */
-    RESTART_ALL,
     /** Restart the instances that have closed their clients. */
     RESTART_FINISHED,
     /** End the wait. The missing output is a finding. */

@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param patience the longest time without progress, which the test sets
  * @param quiet the time without a change after which the output is examined
- * @param stalled the time without output after which a restart is due, if it can hide no loss
+ * @param stalled the time without output after which the application gets more input
  */
 public record Timeouts(Duration patience, Duration quiet, Duration stalled) {
     /** Longer than Kafka's clients wait for a response or for their own end by default, which is 30 seconds. */
@@ -15,9 +15,6 @@ public record Timeouts(Duration patience, Duration quiet, Duration stalled) {
 
     /** The least time without output after which the application is taken to have nothing left to do. */
     public static final Duration QUIET = Duration.ofSeconds(1);
-
-    /** A consumer that has sought back within this time is still doing so. */
-    public static final Duration RECENT = Duration.ofMillis(1500);
 
     /** A consumer that gets CPU time sends a request within this time: three default heartbeat intervals, and a margin. */
     public static final Duration RESPONSIVE = Duration.ofSeconds(10);

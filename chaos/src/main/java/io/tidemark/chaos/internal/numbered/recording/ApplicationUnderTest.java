@@ -5,8 +5,8 @@ import io.tidemark.chaos.internal.engine.waiting.Fact;
 import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
 import io.tidemark.chaos.internal.numbered.described.Observation.Input;
 import io.tidemark.chaos.internal.time.Time;
-import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /** An application with its numbered input, as pure code reaches it. */
@@ -70,14 +70,8 @@ public interface ApplicationUnderTest {
     /** Returns how often an instance has got records so far. */
     int deliveries();
 
-    /** Returns how many requests have gone to other services than Kafka. */
-    long serviceRequests();
-
     /** Returns how often an instance was started so far. */
     int starts();
-
-    /** Returns true if an instance has lived through a fault, and can be restarted. */
-    boolean isDisturbed();
 
     /** Returns true if a restart would bring out all that it holds apart from its tables and topics. */
     boolean holdsOnlyMemoryAndFiles();
@@ -92,8 +86,11 @@ public interface ApplicationUnderTest {
     /** Returns the exceptions that it has logged in this trial. */
     List<String> logged();
 
-    /** Returns the evidence that the instances give, when no missing output has come for this time. */
-    Set<Fact> diagnose(Duration silence);
+    /** Returns the exception that a running instance has met last. */
+    Optional<String> lastError();
+
+    /** Returns the evidence that the instances give, when missing output has stopped coming. */
+    Set<Fact> diagnose();
 
     /** Kills the instances that a decision names, and starts them again. */
     void restart(RecoveryDecision how);

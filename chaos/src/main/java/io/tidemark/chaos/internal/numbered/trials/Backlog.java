@@ -5,6 +5,7 @@ import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.engine.waiting.ApplicationWait;
 import io.tidemark.chaos.internal.engine.waiting.OutputStatus;
 import io.tidemark.chaos.internal.engine.waiting.Recovery;
+import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
 import io.tidemark.chaos.internal.engine.waiting.Timeouts;
 import io.tidemark.chaos.internal.numbered.described.Observation.Input;
 import io.tidemark.chaos.internal.numbered.described.Observation.InputFate;
@@ -68,8 +69,14 @@ public final class Backlog {
         return checks.stream().anyMatch(property);
     }
 
-    boolean hasExcused() {
-        return inputs.stream().anyMatch(input -> input.fate() == InputFate.EXCUSED) || any(OutputCheck::hasSetAside);
+    /** Returns how many inputs were not set aside at the last look. */
+    long notSetAside() {
+        return inputs.size()
+                - Math.max(
+                        inputs.stream()
+                                .filter(input -> input.fate() == InputFate.EXCUSED)
+                                .count(),
+                        checks.stream().mapToInt(OutputCheck::setAside).sum());
     }
 
     /** Returns true if the output has become right while a finding was confirmed. */
@@ -77,9 +84,14 @@ public final class Backlog {
         return !run.terms.isDescribed() && !run.isBroken() && size() == 0;
     }
 
-    /** See {@link OutputCheck#confirm}. */
+    /** See {@link OutputCheck#confirm}. Its experiments may restart an instance, which then gets past input at which it was stuck. */
     void confirm() {
+        boolean isStuck = size > 0 && run.application.commits() == Commits.SOME;
+        int starts = run.application.starts();
         checks.forEach(OutputCheck::confirm);
+        if (isStuck && run.application.starts() > starts) {
+            run.supervisor.note(RecoveryDecision.RESTART_IN_DOUBT);
+        }
     }
 
     /** See {@link OutputCheck#writeOff}. Returns true if a wait since the last call has not had the whole patience. */
@@ -172,10 +184,11 @@ public final class Backlog {
         if (hasAll && run.application.commits() == Commits.SOME) {
             ApplicationWait.awaitWithin(run.application.time(), Timeouts.QUIET.plus(latency), this::isAllCommitted);
         }
-        if (isComplete) {
-            run.supervisor.conclude(hasAll);
-        }
         confirm();
+        if (isComplete) {
+            run.supervisor.conclude(
+                    hasAll || (!run.supervisor.isUnproven() && violations().isEmpty()));
+        }
         return hasAll;
     }
 
@@ -223,25 +236,26 @@ public final class Backlog {
             if (any(check -> check.isWrongForGood(behind -> probe(behind, soFar))) || cutsShort()) {
                 return true;
             }
-            if (soFar.suspectsLoss() && run.application.areGroupsStable(false) && isKeptNowhere()) {
+            if (hasRestartedInVain(soFar)) {
+                run.supervisor.note(RecoveryDecision.GIVE_UP);
+                return true;
+            }
+            if (soFar.hasStalled() && run.application.areGroupsStable(false) && isKeptNowhere()) {
                 run.progress.hint(
                         Progress.Guess.LOSS,
-                        () -> "The output is probably lost: the offsets of its input are committed, and a"
-                                + " restart has not brought it. Only a place that the test cannot see, such as a file, may still hold it.");
+                        () -> "The output is probably lost: the offsets of its input are committed."
+                                + " Only memory, or a place that the test cannot see, such as a file, may still hold it.");
             }
             return false;
         }
 
         /**
-         * Ends the wait of a run that has failed already, when the application is idle and no restart is left that could bring the output.
+         * Ends the wait of a run that has failed already, when the application is idle.
          * {@link Resumption} gives that output the rest of the patience. A total or an overwritten value cannot be looked at again, so
          * a wait for it is cut short only after one has lasted the whole patience.
          */
         private boolean cutsShort() {
-            boolean isIdle = run.hasResumed()
-                    && (hasRestarted || !run.application.isDisturbed())
-                    && isPastInput()
-                    && run.application.areGroupsStable(false);
+            boolean isIdle = run.hasResumed() && isPastInput() && run.application.areGroupsStable(false);
             idleExaminations = isIdle ? idleExaminations + 1 : 0;
             boolean cuts = idleExaminations > 1
                     && (hasProvenLack
@@ -252,14 +266,21 @@ public final class Backlog {
         }
 
         /**
-         * Returns true if Kafka will not deliver the missing records again, and the application writes nothing but its output. A test that
-         * has set its patience gets all of it.
+         * Returns true if the whole patience has passed, and a restart has not brought the output of committed input either. Output that
+         * came later would fail the verdict too, as a question, unless the test allows the restart.
          */
-        @Override
-        boolean isKeptNowhere() {
+        private boolean hasRestartedInVain(Recovery soFar) {
+            return hasRestarted
+                    && run.supervisor.hasRestartedInDoubt()
+                    && !run.supervisor.allowsRestart()
+                    && soFar.hasStalled()
+                    && isAllCommitted()
+                    && run.application.areGroupsStable(false);
+        }
+
+        /** Returns true if Kafka will not deliver the missing records again, and the application writes nothing but its output. */
+        private boolean isKeptNowhere() {
             return run.hasFaults()
-                    && run.terms.selection().mayKill()
-                    && run.terms.patience().equals(Timeouts.DEFAULT_PATIENCE)
                     && isAllCommitted()
                     && run.application.holdsOnlyMemoryAndFiles()
                     && checks.stream().allMatch(OutputCheck::leavesNoTrace);

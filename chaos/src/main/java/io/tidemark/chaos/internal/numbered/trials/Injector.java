@@ -35,6 +35,15 @@ public interface Injector {
     /** Waits until the application accepts input again. */
     void awaitSource();
 
+    /** Restarts the instances that have ended, also if a peer has taken their work over. Returns true if there was one. */
+    boolean restartEnded();
+
+    /**
+     * Returns true if a consumer has lived through the fault, and may have partitions of which it has had no new input since. Its group is
+     * then stable, or has had its time.
+     */
+    boolean needsNewInput();
+
     /** Ends the trial, when the application has recovered. */
     Ended close();
 

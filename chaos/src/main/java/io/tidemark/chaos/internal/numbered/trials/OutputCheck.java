@@ -35,9 +35,9 @@ public interface OutputCheck extends AutoCloseable {
         return count(false) > 0;
     }
 
-    /** Returns true if it has found input that the application has set aside. */
-    default boolean hasSetAside() {
-        return false;
+    /** Returns for how many inputs it has found that the application has set them aside. */
+    default int setAside() {
+        return 0;
     }
 
     /** Returns true if the next record of a key would cover a loss in some places, and reveal one in others. */

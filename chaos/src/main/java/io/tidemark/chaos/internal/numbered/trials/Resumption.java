@@ -5,6 +5,7 @@ import io.tidemark.chaos.internal.engine.report.ReportText;
 import io.tidemark.chaos.internal.engine.result.Cause;
 import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.engine.result.Violation;
+import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
 import io.tidemark.chaos.internal.numbered.described.Observation;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ public final class Resumption {
         harms.add(new Harm(found, run.application.time().nowMs(), rest));
         run.resume();
         // Checks twice, because the first records may still show what the fault has made the application forget.
-        if (works() || (run.backlog.isPastInput() && works())) {
+        if (works() || (run.backlog.isPastInput() && worksAfterRestart())) {
             return true;
         }
         run.markBroken();
@@ -119,6 +120,12 @@ public final class Resumption {
         writtenOff =
                 run.backlog.inputs().stream().map(Observation.Input::number).collect(Collectors.toSet());
         return wasCutShort;
+    }
+
+    /** The fault may have left an instance in a state that only a restart ends. The run has failed already, so that hides nothing. */
+    private boolean worksAfterRestart() {
+        run.application.restart(RecoveryDecision.RESTART_IN_DOUBT);
+        return works();
     }
 
     private boolean works() {

@@ -5,13 +5,11 @@ import io.tidemark.chaos.internal.engine.waiting.Fact;
 import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
 import io.tidemark.chaos.internal.engine.waiting.Timeouts;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Set;
 
 /** A wait in which the application gets further input and restarts, as its {@link Supervisor} allows. */
 public abstract class SupervisedCourse extends ApplicationWait {
     private final RunState run;
-    private final long requestsAtStart;
 
     /** @param latency how long the application takes for the records of a trial */
     protected SupervisedCourse(RunState run, Duration latency) {
@@ -21,26 +19,13 @@ public abstract class SupervisedCourse extends ApplicationWait {
                 run.supervisor.fault.words(),
                 run.supervisor.earlierStalls);
         this.run = run;
-        this.requestsAtStart = run.application.serviceRequests();
-    }
-
-    /** Returns true if only the memory or a file of the instances can still have the missing records. */
-    boolean isKeptNowhere() {
-        return false;
     }
 
     void onRestart() {}
 
     @Override
-    protected final Set<Fact> diagnose(Duration silence) {
-        Set<Fact> facts = new HashSet<>(run.application.diagnose(silence));
-        if (isKeptNowhere()) {
-            facts.add(Fact.KEPT_NOWHERE);
-        }
-        if (run.supervisor.fault.breaksConnections() && run.application.serviceRequests() == requestsAtStart) {
-            facts.add(Fact.CUT_OFF);
-        }
-        return facts;
+    protected final Set<Fact> diagnose() {
+        return run.application.diagnose();
     }
 
     @Override

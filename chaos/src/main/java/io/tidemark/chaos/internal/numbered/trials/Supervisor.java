@@ -6,9 +6,10 @@ import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.engine.waiting.EarlierStalls;
 import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 
-/** Keeps what the waits of a run have shown of the application, and asks about a restart that may have hidden a loss. */
+/** Keeps what the waits of a run have shown of the application, and asks about output that only the restart of a running instance has brought. */
 public final class Supervisor {
     final EarlierStalls earlierStalls = new EarlierStalls();
 
@@ -25,7 +26,9 @@ public final class Supervisor {
     boolean hasWaitedInVain;
 
     private final RunState run;
+    private Fault previous = Fault.NONE;
     private boolean hasRestartedInDoubt;
+    private Optional<String> errorAtRestart = Optional.empty();
     private boolean isUnproven;
 
     /**
@@ -35,9 +38,9 @@ public final class Supervisor {
      * @param shown the same with the short name of its step
      * @param sendMore sends further input that covers no loss
      */
-    record Fault(String words, String shown, boolean breaksConnections, Runnable sendMore) {
+    record Fault(String words, String shown, Runnable sendMore) {
         private static final String SILENCE = "a silence between the trials";
-        static final Fault NONE = new Fault(SILENCE, SILENCE, false, () -> {});
+        static final Fault NONE = new Fault(SILENCE, SILENCE, () -> {});
     }
 
     Supervisor(RunState run) {
@@ -45,7 +48,10 @@ public final class Supervisor {
     }
 
     void note(RecoveryDecision decision) {
-        hasRestartedInDoubt |= decision == RecoveryDecision.RESTART_IN_DOUBT;
+        if (decision == RecoveryDecision.RESTART_IN_DOUBT) {
+            hasRestartedInDoubt = true;
+            errorAtRestart = run.application.lastError();
+        }
         hasWaitedInVain |= decision == RecoveryDecision.GIVE_UP;
         if (decision == RecoveryDecision.GIVE_UP_UNPROVEN) {
             isUnproven = true;
@@ -57,27 +63,53 @@ public final class Supervisor {
         }
     }
 
+    /** Returns true if a running instance was restarted since the fault. */
+    boolean hasRestartedInDoubt() {
+        return hasRestartedInDoubt;
+    }
+
+    /** Returns true if the test has said that something restarts the application after the present fault. */
+    boolean allowsRestart() {
+        return run.coverage.allows(differenceOf(fault));
+    }
+
     /**
-     * Ends the time after a fault. Returns true, and asks a question, if the output has come only after a restart that may
-     * have hidden a loss.
+     * Ends the time after a fault. Returns true, and asks a question, if the output has come only after the restart of a running instance.
      *
      * @param isRight true if the output is complete and right now
      */
     boolean conclude(boolean isRight) {
         boolean isOpen = hasRestartedInDoubt && isRight;
         if (isOpen) {
-            run.coverage.ask(new Question(
-                    "a restart after " + fault.words(),
-                    "After " + fault.shown()
-                            + ", the application was running but wrote no output until the test"
-                            + " restarted it. A restart also brings back records that the application has dropped. "
-                            + "If it only pauses for longer than "
-                            + run.terms.patience().toMillis() + " ms, raise patience(duration)",
-                    "Is it certain that the application never goes on in this state, and that something restarts it?"));
+            ask(fault, "wrote no output", errorAtRestart);
         }
         hasRestartedInDoubt = false;
+        previous = fault;
         fault = Fault.NONE;
         return isOpen;
+    }
+
+    /** Restarts an application that has set all input aside since the previous fault, and asks about that. */
+    void restartAfterDeadLetters() {
+        ask(previous, "set all input aside", run.application.lastError());
+        run.application.restart(RecoveryDecision.RESTART_IN_DOUBT);
+    }
+
+    private void ask(Fault after, String symptom, Optional<String> error) {
+        run.coverage.ask(new Question(
+                differenceOf(after),
+                "After " + after.shown() + ", the application was running but " + symptom
+                        + " until the test restarted it. "
+                        + error.map(text -> "Its last error was [" + text + "]. ")
+                                .orElse("")
+                        + "A restart also brings back records that the application has dropped. "
+                        + "If it only pauses for longer than "
+                        + run.terms.patience().toMillis() + " ms, raise patience(duration)",
+                "Is it certain that the application never goes on in this state, and that something restarts it?"));
+    }
+
+    private static String differenceOf(Fault after) {
+        return "a restart after " + after.words();
     }
 
     /** Returns true if a wait has ended while the application did not answer. */

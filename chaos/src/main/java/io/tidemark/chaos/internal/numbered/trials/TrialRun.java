@@ -14,7 +14,6 @@ import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import io.tidemark.chaos.internal.engine.waiting.ApplicationWait;
-import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -43,6 +42,7 @@ final class TrialRun implements TrialLoop.Run {
     private final boolean isRare;
     private @Nullable TrialResult ended;
     private int tries;
+    private long notSetAside;
 
     /**
      * @param holdsBack true if it goes without further records
@@ -79,15 +79,19 @@ final class TrialRun implements TrialLoop.Run {
         return new Supervisor.Fault(
                 breaksConnections ? broken : trial.name(),
                 breaksConnections ? broken : trial.shortName(),
-                hasBegun && breaksConnections,
                 hasBegun && !trial.fault().has(StepFault.Trait.COVERED_BY_LATER_INPUT) ? injector::sendMore : () -> {});
     }
 
     @Override
     public void send() {
-        if (tries == 2 && run.backlog.hasExcused()) {
-            // Since an earlier fault, it may set every record aside. No output is missing, so this hides no loss.
-            run.application.restart(RecoveryDecision.RESTART);
+        // If an earlier fault makes it set every record aside, it never comes to the step. A circuit breaker may close
+        // again by itself.
+        boolean setsAllAside = tries >= 2 && run.backlog.notSetAside() <= notSetAside;
+        notSetAside = run.backlog.notSetAside();
+        if (setsAllAside && tries == 2) {
+            run.application.time().until(run.terms.patience(), injector::isDue);
+        } else if (setsAllAside && !injector.isDue()) {
+            run.supervisor.restartAfterDeadLetters();
         }
         injector.send(tries++ == 0);
     }
@@ -135,6 +139,9 @@ final class TrialRun implements TrialLoop.Run {
                 isComplete = run.backlog.awaitEmpty();
             }
         }
+        if (isComplete && injector.restartEnded()) {
+            isComplete = run.backlog.awaitEmpty();
+        }
         isComplete = isComplete && awaitRepeats();
         Injector.Ended seen = injector.close();
         TrialResult result = Objects.requireNonNull(ended);
@@ -171,19 +178,28 @@ final class TrialRun implements TrialLoop.Run {
 
     private void conclude(TrialResult result, Injector.Ended seen) {
         if (!result.wasInjected()) {
-            run.supervisor.conclude(run.causes.blame(run.causes::withoutTrial).isEmpty() && isComplete);
+            run.supervisor.conclude(
+                    run.causes.blame(run.causes::withoutTrial).isEmpty() && (isComplete || run.backlog.hasCaughtUp()));
             record(result, result.outcome(), "");
             isComplete = isComplete || run.backlog.hasCaughtUp();
             return;
         }
-        boolean isHarmed = !run.causes.blame(one -> causeOf(one, result, seen)).isEmpty();
-        boolean isRight = !isHarmed && isComplete;
+        boolean isHarmed = isHarmed(result, seen);
+        if (!isHarmed && isComplete && !run.supervisor.hasRestartedInDoubt() && injector.needsNewInput()) {
+            // A peer may have done the work of an instance that is stuck. This input comes only now, because it could
+            // cover a loss.
+            run.application.sendBatch();
+            isComplete = run.backlog.awaitEmpty() && (!injector.restartEnded() || run.backlog.awaitEmpty());
+            isHarmed = isHarmed(result, seen);
+        }
+        boolean isRight = !isHarmed && (isComplete || (!run.supervisor.isUnproven() && run.backlog.hasCaughtUp()));
         String fault = faultOf(true).words();
         // A stuck producer has its own question, whether the application or the test has replaced it.
         if (run.supervisor.conclude(isRight && !injector.hasStuckProducer())) {
             // The next attempt may show the loss that this restart may have hidden.
             mustBeRepeated = run.supervisor.repeatedFaults.add(fault);
             record(result, Outcome.RESTARTED, mustBeRepeated ? "a restart of a silent instance" : "");
+            isComplete = true;
         } else if (!isHarmed && run.supervisor.isUnproven()) {
             record(result, Outcome.UNDECIDED, "");
             isComplete = false;
@@ -195,6 +211,10 @@ final class TrialRun implements TrialLoop.Run {
             record(result, mustBeRepeated ? Outcome.OVERLAPPED : isHarmed ? Outcome.HARMED : result.outcome(), overlap);
             isComplete = isComplete || run.backlog.hasCaughtUp();
         }
+    }
+
+    private boolean isHarmed(TrialResult result, Injector.Ended seen) {
+        return !run.causes.blame(one -> causeOf(one, result, seen)).isEmpty();
     }
 
     private Cause causeOf(Violation one, TrialResult result, Injector.Ended seen) {

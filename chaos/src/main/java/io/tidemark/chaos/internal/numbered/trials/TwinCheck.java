@@ -171,8 +171,8 @@ public class TwinCheck implements OutputCheck {
     }
 
     @Override
-    public boolean hasSetAside() {
-        return !assessment.setAside().isEmpty();
+    public int setAside() {
+        return assessment.setAside().size();
     }
 
     @Override

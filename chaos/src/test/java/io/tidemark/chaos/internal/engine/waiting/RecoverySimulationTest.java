@@ -30,7 +30,6 @@ class RecoverySimulationTest {
         DROPS_AND_COMMITS_LATE,
         /** Seeks back again and again, but cannot succeed before a restart. */
         KEEPS_FAILING,
-        DIES,
         /** Gets no CPU time for a while, also after a restart. */
         STARVES
     }
@@ -45,7 +44,8 @@ class RecoverySimulationTest {
     @ParameterizedTest
     @EnumSource
     void timeDecidesNothingWithinThePatience(Reaction reaction) {
-        Result expected = drops(reaction) ? Result.BROKEN : Result.SURVIVED;
+        Result expected =
+                drops(reaction) ? Result.BROKEN : reaction == Reaction.KEEPS_FAILING ? Result.OPEN : Result.SURVIVED;
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             assertThat(new Trial(reaction, seed, 0, PATIENCE_MS - 10_000).run())
                     .as("seed %d", seed)
@@ -86,7 +86,7 @@ class RecoverySimulationTest {
             this.reaction = reaction;
             this.random = new SplittableRandom(seed);
             this.recordMs = random.nextBoolean() ? random.nextLong(1, 50) : random.nextLong(50, 3_000);
-            boolean isStuck = reaction == Reaction.KEEPS_FAILING || reaction == Reaction.DIES;
+            boolean isStuck = reaction == Reaction.KEEPS_FAILING;
             this.busyUntilMs = isStuck ? Long.MAX_VALUE : random.nextLong(leastPauseMs, mostPauseMs);
             this.position = drops(reaction) ? 1 : 0;
             send();
@@ -114,7 +114,7 @@ class RecoverySimulationTest {
                 }
                 switch (recovery.onDiagnosis(diagnosis())) {
                     case SEND_MORE -> send();
-                    case RESTART, RESTART_ALL, RESTART_FINISHED -> restart(false);
+                    case RESTART_FINISHED -> restart(false);
                     case RESTART_IN_DOUBT -> restart(true);
                     case GIVE_UP -> {
                         return Result.BROKEN;
@@ -141,11 +141,6 @@ class RecoverySimulationTest {
 
         private Set<Fact> diagnosis() {
             Set<Fact> facts = isRestarted ? EnumSet.noneOf(Fact.class) : EnumSet.of(Fact.DISTURBED);
-            Uncommitted held = new Uncommitted(
-                    committed, reaction == Reaction.DIES, reaction == Reaction.KEEPS_FAILING ? 0 : -1, false, false);
-            if ((committed == position && (position > 0 || reaction == Reaction.STARVES)) || !held.mayBeDropped()) {
-                facts.add(Fact.RESTART_HIDES_NOTHING);
-            }
             if (reaction == Reaction.STARVES && position == 0) {
                 facts.add(Fact.UNRESPONSIVE);
             }

@@ -1,11 +1,7 @@
 package io.tidemark.chaos.internal.engine.waiting;
 
-import static io.tidemark.chaos.internal.engine.waiting.Fact.AT_REST;
-import static io.tidemark.chaos.internal.engine.waiting.Fact.CUT_OFF;
 import static io.tidemark.chaos.internal.engine.waiting.Fact.DISTURBED;
 import static io.tidemark.chaos.internal.engine.waiting.Fact.FINISHED;
-import static io.tidemark.chaos.internal.engine.waiting.Fact.KEPT_NOWHERE;
-import static io.tidemark.chaos.internal.engine.waiting.Fact.RESTART_HIDES_NOTHING;
 import static io.tidemark.chaos.internal.engine.waiting.Fact.UNRESPONSIVE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -30,25 +26,13 @@ class RecoveryTest {
     }
 
     @Test
-    void restartThatHidesNothingComesWhenTheOutputHasStalled() {
-        assertThat(decisions("an error", Set.of(DISTURBED, RESTART_HIDES_NOTHING)))
-                .containsExactly("6 s RESTART", "66 s GIVE_UP");
-    }
-
-    @Test
     void undisturbedInstanceIsNotRestarted() {
-        assertThat(decisions("an error", Set.of(RESTART_HIDES_NOTHING))).containsExactly("60 s GIVE_UP");
+        assertThat(decisions("an error", Set.of())).containsExactly("60 s GIVE_UP");
     }
 
     @Test
     void instanceThatDoesNotAnswerIsNotConvicted() {
         assertThat(decisions("a kill", Set.of(UNRESPONSIVE))).containsExactly("60 s GIVE_UP_UNPROVEN");
-    }
-
-    @Test
-    void recordsThatAreKeptNowhereGetOneRestartOfAllInstances() {
-        assertThat(decisions("a kill", Set.of(KEPT_NOWHERE, AT_REST)))
-                .containsExactly("2 s RESTART_ALL", "62 s GIVE_UP");
     }
 
     @Test
@@ -62,16 +46,6 @@ class RecoveryTest {
 
         assertThat(decisions("an error", Set.of(DISTURBED))).startsWith("6 s SEND_MORE", "6 s RESTART_IN_DOUBT");
         assertThat(decisions("an outage", Set.of(DISTURBED))).contains("60 s RESTART_IN_DOUBT");
-    }
-
-    @Test
-    void poolThatNeverReconnectsIsRestartedSoonerButOnlyOnEvidence() {
-        Set<Fact> retrying = Set.of(DISTURBED, CUT_OFF, RESTART_HIDES_NOTHING);
-
-        assertThat(decisions("a broken connection", retrying)).startsWith("6 s RESTART");
-        assertThat(decisions("a broken connection", retrying)).startsWith("1 s RESTART");
-        assertThat(decisions("a broken connection", Set.of(DISTURBED, CUT_OFF)))
-                .startsWith("6 s SEND_MORE", "60 s RESTART_IN_DOUBT");
     }
 
     @Test

@@ -187,6 +187,11 @@ public final class RunningProgram {
         }
     }
 
+    /** Returns true if the first process has exited with a code other than 0. */
+    public boolean hasFailed() {
+        return !root.isAlive() && root.exitValue() != 0;
+    }
+
     /** Returns a sentence with the exit code, if there is one, followed by the last lines of the output. */
     public String lastOutput() {
         return output.appendTo(
