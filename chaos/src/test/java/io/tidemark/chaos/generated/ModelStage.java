@@ -173,12 +173,6 @@ final class ModelStage implements ReplayDriver, Time {
         return false;
     }
 
-    /** Such a run has only one partition. */
-    @Override
-    public boolean lagsOnlyAtFurtherRecord() {
-        return true;
-    }
-
     /** A dead letter explains any value of a total that its record adds to, so a total that a kill has changed too would be misjudged. */
     private boolean mayAddKill() {
         return shop.handling() != Shop.Handling.DEAD_LETTER && random.nextBoolean();

@@ -203,13 +203,6 @@ final class ClusterReplayDriver implements ReplayDriver {
         return faults.hasKnownSteps(run().traffic);
     }
 
-    @Override
-    public boolean lagsOnlyAtFurtherRecord() {
-        return lag.uncommitted().stream()
-                .allMatch(partition ->
-                        partition.name().equals(further.orElseThrow().partition()));
-    }
-
     private void open(String name, List<List<ProducerRecord<byte[], byte[]>>> input) {
         portions.clear();
         portions.addAll(input);

@@ -33,8 +33,10 @@ final class ObservedApplication implements ApplicationView {
                 .map(StartedInstance::instance)
                 .filter(instance ->
                         !run.instances.isAway(instance) && !run.traffic.isDisconnected(instance, DISCONNECTED))
-                .map(instance -> run.traffic.of(instance).group())
-                .filter(group -> !group.hasLeft());
+                // A consumer that has left its group is still running, unless it was closed.
+                .filter(instance -> !run.traffic.of(instance).group().hasLeft()
+                        || run.traffic.consumersClosedNanos(instance).isEmpty())
+                .map(instance -> run.traffic.of(instance).group());
     }
 
     @Override

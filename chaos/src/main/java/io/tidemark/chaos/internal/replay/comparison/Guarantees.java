@@ -144,10 +144,11 @@ public record Guarantees(Map<Target, List<Finding>> findings, Set<String> relied
     private void add(Disturbed trial, Expectation expected) {
         String name = trial.fault().name();
         List<Difference> differences = trial.differencesFrom(expected);
-        if (trial.ending() == Ending.UNDECIDED) {
+        if (trial.ending() == Ending.UNDECIDED || trial.ending() == Ending.STALLED) {
+            String why = trial.ending() == Ending.STALLED ? UnseenCauses.STALLED : UnseenCauses.UNDECIDED;
             differences.stream()
                     .filter(Difference::mayHeal)
-                    .forEach(one -> addDoubt(one.target(), one.text() + UnseenCauses.UNDECIDED, name));
+                    .forEach(one -> addDoubt(one.target(), one.text() + why, name));
             return;
         }
         if (trial.fault().mayOvertake()) {

@@ -42,6 +42,8 @@ public record ReplayHistory(Outcome original, List<Outcome> undisturbed, List<Di
         NOT_STARTED,
         /** It went on without finishing its input, and it is unknown whether a further record would make it commit past that. */
         UNDECIDED,
+        /** It was running and had committed its input, but has written the rest of its output only after a restart. */
+        STALLED,
         /** Rows are left that a lease, a lock or a timer may release after the patience. */
         WAITING
     }

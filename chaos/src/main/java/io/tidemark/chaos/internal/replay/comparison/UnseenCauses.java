@@ -29,6 +29,10 @@ public final class UnseenCauses {
                     + " If the test sends only one record, add a second with another key and id. If the application only pauses,"
                     + " raise tidemark.replay.patience.seconds";
 
+    public static final String STALLED =
+            " until Tidemark has restarted the running application, which nothing may do in production."
+                    + " Let the application recover by itself, or exit. If it only pauses, raise tidemark.replay.patience.seconds";
+
     private UnseenCauses() {}
 
     /** Returns what follows a difference that an unfinished row may explain. It names that row, if the difference does not. */

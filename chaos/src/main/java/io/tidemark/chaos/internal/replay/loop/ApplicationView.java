@@ -15,7 +15,7 @@ public interface ApplicationView {
     /** Returns true if a consumer that still runs has asked for records in the last milliseconds. */
     boolean hasFetchedWithin(long timeMs);
 
-    /** Returns false if all consumers have left their groups or closed their connections. */
+    /** Returns false if all consumers are closed. */
     boolean hasConsumer();
 
     /** Returns true if a service has got a request in the last milliseconds while no scheduled task was running. */

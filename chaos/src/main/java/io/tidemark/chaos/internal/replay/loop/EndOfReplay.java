@@ -73,7 +73,7 @@ final class EndOfReplay {
         if (now.consumer == Consumer.IS_GONE && !now.hasRestarted) {
             return when(now.stallMs >= LearnedWaits.LULL_MS, Decision.RESTART);
         }
-        if (now.isCommitted && now.missing.pending() == Pending.NOTHING) {
+        if (now.isCommitted && now.missing.pending() == Pending.NOTHING && !waits.hasHiddenWork) {
             return when(isBriefOver, restartOnce);
         }
         return when(now.isKnown ? isBriefOver : isOutOfPatience, restartOnce);

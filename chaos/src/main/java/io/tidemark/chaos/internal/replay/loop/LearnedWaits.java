@@ -32,6 +32,9 @@ final class LearnedWaits {
     /** True if the application queries by a timer that no replay runs early. */
     boolean hasOwnPoller;
 
+    /** True if a restart has brought output of which the stores showed nothing, for example from a file. */
+    boolean hasHiddenWork;
+
     /** Timers up to this period are run early. */
     long longestTimerMs;
 

@@ -5,7 +5,9 @@ import static io.tidemark.chaos.internal.replay.loop.LearnedWaits.LULL_MS;
 import static io.tidemark.chaos.internal.replay.loop.LearnedWaits.MOMENT_MS;
 
 import io.tidemark.chaos.internal.engine.TrialLoop;
+import io.tidemark.chaos.internal.engine.result.Target;
 import io.tidemark.chaos.internal.engine.waiting.ApplicationWait;
+import io.tidemark.chaos.internal.replay.comparison.Difference;
 import io.tidemark.chaos.internal.replay.comparison.Outcome;
 import io.tidemark.chaos.internal.replay.comparison.ReplayHistory.Ending;
 import io.tidemark.chaos.internal.replay.comparison.ReplayHistory.Fault;
@@ -19,7 +21,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +53,8 @@ abstract class OneReplay implements TrialLoop.Run {
     private Optional<LongWaits.Wait> longWait = Optional.empty();
     private @Nullable Outcome beforeTimers;
     private @Nullable Doubt doubt;
-    private @Nullable Awaited beforeFurtherRecord;
+    private @Nullable Stall stall;
+    private boolean hasHadFurtherRecord;
     private boolean hasLaggedAtFurtherRecord;
     private long deliveriesAtRestart;
     private long inputMs;
@@ -75,6 +80,13 @@ abstract class OneReplay implements TrialLoop.Run {
      * @param pollsOn true if the application was asking for further records
      */
     record Doubt(Outcome outcome, boolean pollsOn) {}
+
+    /**
+     * What a running application has lacked, with its input committed, when it was restarted.
+     *
+     * @param hasHadPatience false if it has had only the brief wait
+     */
+    record Stall(Outcome outcome, Set<Target> lacking, boolean hasHadPatience) {}
 
     OneReplay(
             ReplayDriver driver,
@@ -107,6 +119,12 @@ abstract class OneReplay implements TrialLoop.Run {
 
     Optional<Doubt> doubt() {
         return Optional.ofNullable(doubt);
+    }
+
+    /** Returns the stall, if its restart has brought what a place lacked. */
+    Optional<Stall> endedStall() {
+        return Optional.ofNullable(stall)
+                .filter(before -> !lackingIn(output.missing).containsAll(before.lacking()));
     }
 
     /** Returns true if the further record has come while input was uncommitted. */
@@ -327,7 +345,7 @@ abstract class OneReplay implements TrialLoop.Run {
         // The requests of the test's own run are unknown. It may have waited for one from a timer, which has
         // another phase now.
         long leastMs = isFirst ? Math.min(view.testDurationMs(), learned.patienceMs) + learned.watchMs() : leastMs();
-        boolean awaitsRecord = purpose == Purpose.FURTHER_RECORD && beforeFurtherRecord == null;
+        boolean awaitsRecord = purpose == Purpose.FURTHER_RECORD && !hasHadFurtherRecord;
         return new Facts(
                 purpose,
                 !hasFaultEnded ? Stage.WITHOUT_FAULT : awaitsRecord ? Stage.BEFORE_FURTHER_RECORD : Stage.AFTER_FAULT,
@@ -356,7 +374,7 @@ abstract class OneReplay implements TrialLoop.Run {
         Decision decision = EndOfReplay.decide(now, learned);
         if (decision == Decision.SEND_FURTHER_RECORD) {
             hasLaggedAtFurtherRecord = !progress.status().backlog().isEmpty();
-            beforeFurtherRecord = output.missing;
+            hasHadFurtherRecord = true;
             driver.sendFurtherRecord();
             beginWait();
         } else if (decision != Decision.WAIT && hasFaultEnded) {
@@ -380,10 +398,14 @@ abstract class OneReplay implements TrialLoop.Run {
     }
 
     private void restart(Facts now) {
-        boolean mayHaveGivenUp =
-                hasFaultEnded && !now.isCommitted() && !now.missing().isEmpty();
-        if (mayHaveGivenUp && now.consumer() != Consumer.IS_GONE && !holdsItsCommit()) {
-            doubt = new Doubt(output.outcome(), now.consumer() == Consumer.POLLS);
+        if (hasFaultEnded
+                && now.consumer() != Consumer.IS_GONE
+                && !now.missing().isEmpty()) {
+            if (now.isCommitted()) {
+                stall = new Stall(output.outcome(), lackingIn(now.missing()), longWait.isPresent());
+            } else {
+                doubt = new Doubt(output.outcome(), now.consumer() == Consumer.POLLS);
+            }
         }
         hasNeededRestart = hasFaultEnded && !progress.isCaughtUp();
         hasRestarted = true;
@@ -392,11 +414,10 @@ abstract class OneReplay implements TrialLoop.Run {
         beginWait();
     }
 
-    /** Returns true if the application has worked on the further record, and has not made the commit that it usually makes. */
-    private boolean holdsItsCommit() {
-        return beforeFurtherRecord != null
-                && !progress.isCaughtUp()
-                && !output.missing.differences().containsAll(beforeFurtherRecord.differences())
-                && driver.lagsOnlyAtFurtherRecord();
+    private static Set<Target> lackingIn(Awaited missing) {
+        return missing.differences().stream()
+                .filter(one -> one.mayHeal() && one.form() != Difference.Form.REPEATED)
+                .map(Difference::target)
+                .collect(Collectors.toSet());
     }
 }

@@ -64,9 +64,6 @@ public interface ReplayDriver {
 
     void sendFurtherRecord();
 
-    /** Returns true if the further record is in each partition that has uncommitted records. */
-    boolean lagsOnlyAtFurtherRecord();
-
     /** Returns true if an earlier test has had the same steps as this run so far, so that this one would get no faults. */
     boolean hasKnownSteps();
 

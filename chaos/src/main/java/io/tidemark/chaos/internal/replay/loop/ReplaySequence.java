@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  *   <li>If it ends with dead letters, a run without their input records shows which effects belong to them.
  *   <li>If the application has polled on without a commit, a {@link DropCheck} follows.
+ *   <li>If a restart after the brief wait has brought missing output, the fault is tried again with the whole patience.
  *   <li>If it differs, a run without a fault shows what has drifted meanwhile, such as a date or a stub that counts. After a loss or a
  *       change, that run is a control, which also shows what time or a restart does.
  *   <li>If its fault never comes, it is a run without a fault. If it then differs, it counts as one, and the fault is tried again.
@@ -264,6 +265,14 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
     }
 
     private void addTrial(Disturbed trial, OneReplay replay) {
+        Optional<OneReplay.Stall> stall = replay.endedStall();
+        if (stall.filter(one -> !one.hasHadPatience()).isPresent() && !learned.hasHiddenWork) {
+            // The output might have come by itself, after a longer pause.
+            learned.hasHiddenWork = true;
+            isRepetitionDue = true;
+            return;
+        }
+        stall.ifPresent(one -> lastTry().trials.add(trialOf(one.outcome(), Ending.STALLED)));
         waitedMs.merge(trial.fault().name(), replay.waitedMs(), Math::max);
         lastTrial = replay;
         replay.doubt().ifPresent(doubt -> {

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests in virtual time how long a replay waits in each state that a fault can leave, and what it then reports. */
 class EndAfterFaultTest {
@@ -247,6 +248,29 @@ class EndAfterFaultTest {
         assertThat(shop.restartsAfterMs.get(0)).isGreaterThan(PATIENCE_MS);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void outputOfCommittedInputThatOnlyTheRestartBringsLeavesADoubt(boolean hasUnfinishedRow) {
+        shop.healsAtRestart = true;
+
+        assertThat(replayLeaving(hasUnfinishedRow ? UNFINISHED : outcome())
+                        .findings()
+                        .get(BILLS))
+                .hasSize(2)
+                .allMatch(one -> one.onlyReports() && one.guarantee() == Guarantee.NOT_SEEN)
+                .allMatch(one -> one.difference().text().contains("has restarted the running application"));
+        assertThat(shop.restartsAfterMs).anyMatch(ms -> ms > PATIENCE_MS);
+    }
+
+    @Test
+    void longPauseIsNoDoubtAlthoughARestartWouldEndIt() {
+        shop.healsAtRestart = true;
+        shop.healsAfterMs = 30_000;
+
+        assertThat(replayLeaving(outcome()).findings().get(BILLS)).isEmpty();
+        assertThat(shop.restartsAfterMs).hasSize(1);
+    }
+
     private static String firstTextOf(Guarantees report, Target place) {
         return report.findings().get(place).get(0).difference().text();
     }
@@ -269,6 +293,7 @@ class EndAfterFaultTest {
         List<String> writesInTrial = usualWrites;
         boolean getsInputTwice;
         boolean healsByTimer;
+        boolean healsAtRestart;
         long readingMs;
         boolean lags;
         boolean leavesItsGroup;
@@ -343,8 +368,9 @@ class EndAfterFaultTest {
         @Override
         public Outcome read() {
             time.pause(Duration.ofMillis(hasFault ? readingMs : 0));
-            boolean isHealed =
-                    time.nowMs() - inputMs >= healsAfterMs || (lags && hasRestarted) || (healsByTimer && hasRunTimer);
+            boolean isHealed = time.nowMs() - inputMs >= healsAfterMs
+                    || ((lags || healsAtRestart) && hasRestarted)
+                    || (healsByTimer && hasRunTimer);
             return !hasInput ? outcome() : hasFault && !isHealed ? left : finished;
         }
 

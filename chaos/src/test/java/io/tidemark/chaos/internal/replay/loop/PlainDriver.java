@@ -68,11 +68,6 @@ abstract class PlainDriver implements ReplayDriver, ApplicationView {
     }
 
     @Override
-    public boolean lagsOnlyAtFurtherRecord() {
-        return false;
-    }
-
-    @Override
     public boolean hasKnownSteps() {
         return false;
     }
