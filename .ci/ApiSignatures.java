@@ -1,8 +1,23 @@
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
+import java.lang.classfile.AccessFlags;
+import java.lang.classfile.Attribute;
+import java.lang.classfile.AttributedElement;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.MethodTransform;
+import java.lang.classfile.attribute.ExceptionsAttribute;
+import java.lang.classfile.attribute.MethodParametersAttribute;
+import java.lang.classfile.attribute.PermittedSubclassesAttribute;
+import java.lang.classfile.attribute.SignatureAttribute;
+import java.lang.classfile.attribute.SourceFileAttribute;
+import java.lang.classfile.constantpool.ClassEntry;
+import java.lang.classfile.constantpool.Utf8Entry;
+import java.lang.reflect.AccessFlag;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,17 +33,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import javassist.bytecode.AccessFlag;
-import javassist.bytecode.AnnotationsAttribute;
-import javassist.bytecode.AttributeInfo;
-import javassist.bytecode.ByteArray;
-import javassist.bytecode.ClassFile;
-import javassist.bytecode.DeprecatedAttribute;
-import javassist.bytecode.FieldInfo;
-import javassist.bytecode.MethodInfo;
-import javassist.bytecode.SignatureAttribute;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassWriter;
 
 /**
  * Stores what a release promises, as class files without code: its types for users, and the supertypes from which they
@@ -40,7 +44,7 @@ import org.objectweb.asm.ClassWriter;
  */
 final class ApiSignatures {
     private static final String IS_LISTED = "listed as API";
-    private static final String INTERNAL = "io.tidemark.broker.types.ApiStatus$Internal";
+    private static final String INTERNAL = "Lio/tidemark/broker/types/ApiStatus$Internal;";
     /** The types that change with Kafka's specs. They are not stored, but the members that name them are. */
     private static final String PROTOCOL = "io\\.tidemark\\.broker\\.protocol\\.(ApiMessage|message\\..*)";
 
@@ -50,14 +54,14 @@ final class ApiSignatures {
 
     public static void main(String[] arguments) throws IOException {
         Path folder = Path.of(arguments[1]);
-        Map<String, ClassFile> classes = new TreeMap<>();
+        Map<String, ClassModel> classes = new TreeMap<>();
         Map<String, Path> sources = new TreeMap<>();
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file :
                     files.filter(each -> each.toString().endsWith(".class")).toList()) {
-                ClassFile type = new ClassFile(new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(file))));
-                classes.put(type.getName(), type);
-                sources.put(type.getName(), file);
+                ClassModel type = ClassFile.of().parse(file);
+                classes.put(nameOf(type.thisClass()), type);
+                sources.put(nameOf(type.thisClass()), file);
             }
         }
         String table = String.join("\n", all(ROW, Files.readString(Path.of(arguments[0]))));
@@ -70,10 +74,7 @@ final class ApiSignatures {
             StringBuilder artifacts = new StringBuilder();
             for (String type : api.keySet()) {
                 String file = type.replace('.', '/') + ".class";
-                ClassWriter signatures = new ClassWriter(0);
-                new ClassReader(withPromisedMembers(classes.get(type), api.keySet()))
-                        .accept(signatures, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG);
-                add(zip, file, signatures.toByteArray());
+                add(zip, file, withPromisedMembers(classes.get(type), api.keySet()));
                 list.append(type).append(": ").append(api.get(type)).append('\n');
                 if (api.get(type).equals(IS_LISTED)) {
                     Path artifact = folder.relativize(sources.get(type)).getName(0);
@@ -85,22 +86,26 @@ final class ApiSignatures {
         }
     }
 
-    /** Returns the class file without the members that are not promised. Abstract methods stay, since a subclass has to implement them. */
-    private static byte[] withPromisedMembers(ClassFile type, Set<String> api) throws IOException {
-        type.getFields()
-                .removeIf(field -> isVisible(field.getAccessFlags())
-                        && !isPromised(field.getDescriptor(), field.getAttributes(), api));
-        type.getMethods()
-                .removeIf(method -> (method.getAccessFlags() & AccessFlag.ABSTRACT) == 0
-                        && !isPromised(method.getDescriptor(), method.getAttributes(), api));
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        type.write(new DataOutputStream(bytes));
-        return bytes.toByteArray();
+    /**
+     * Returns the class file without code, without debug information, and without the members that are not promised. Abstract methods
+     * stay, since a subclass has to implement them.
+     */
+    private static byte[] withPromisedMembers(ClassModel type, Set<String> api) {
+        ClassTransform members = ClassTransform.dropping(part -> switch (part) {
+            case FieldModel field -> isVisible(field.flags()) && !isPromised(field.fieldType(), field, api);
+            case MethodModel method ->
+                !method.flags().has(AccessFlag.ABSTRACT) && !isPromised(method.methodType(), method, api);
+            default -> part instanceof SourceFileAttribute;
+        });
+        ClassTransform signatures = ClassTransform.transformingMethods(
+                MethodTransform.dropping(part -> part instanceof CodeModel || part instanceof MethodParametersAttribute));
+        return ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL)
+                .transformClass(type, members.andThen(signatures));
     }
 
-    private static boolean isPromised(String descriptor, List<AttributeInfo> attributes, Set<String> api) {
-        return attributes.stream().noneMatch(DeprecatedAttribute.class::isInstance)
-                && namedBy(descriptor, attributes).stream()
+    private static boolean isPromised(Utf8Entry descriptor, AttributedElement member, Set<String> api) {
+        return !isDeprecated(member)
+                && namedBy(descriptor.stringValue(), member).stream()
                         .allMatch(name ->
                                 api.contains(name) || name.matches(PROTOCOL) || !name.startsWith("io.tidemark."));
     }
@@ -114,7 +119,7 @@ final class ApiSignatures {
     }
 
     /** Returns the names of the promised types, each with the reason. */
-    private static Map<String, String> reached(Map<String, ClassFile> classes, List<String> listed) {
+    private static Map<String, String> reached(Map<String, ClassModel> classes, List<String> listed) {
         Map<String, String> reached = new TreeMap<>();
         for (String name : classes.keySet()) {
             if (!isInternal(name, classes, listed) && canBeNamed(name, classes)) {
@@ -136,63 +141,71 @@ final class ApiSignatures {
     }
 
     /** Returns true for a type that is internal or deprecated. A nested type has the status of its top-level type. */
-    private static boolean isInternal(String name, Map<String, ClassFile> classes, List<String> listed) {
+    private static boolean isInternal(String name, Map<String, ClassModel> classes, List<String> listed) {
         String topLevel = name.split("\\$")[0];
         if (!listed.contains(topLevel) && !listed.contains(name.substring(0, name.lastIndexOf('.')))) {
             return true;
         }
-        if (Stream.of(name, topLevel)
-                .anyMatch(type -> classes.get(type).getAttribute(DeprecatedAttribute.tag) != null)) {
-            return true;
-        }
-        return classes.get(topLevel).getAttribute(AnnotationsAttribute.invisibleTag) instanceof AnnotationsAttribute all
-                && all.getAnnotation(INTERNAL) != null;
+        return isDeprecated(classes.get(name))
+                || isDeprecated(classes.get(topLevel))
+                || classes.get(topLevel).findAttribute(Attributes.runtimeInvisibleAnnotations()).stream()
+                        .flatMap(all -> all.annotations().stream())
+                        .anyMatch(annotation -> annotation.className().equalsString(INTERNAL));
     }
 
-    private static List<String> supertypesOf(ClassFile type) {
-        return Stream.concat(Stream.of(type.getInterfaces()), Stream.of(type.getSuperclass()))
+    private static boolean isDeprecated(AttributedElement element) {
+        return element.findAttribute(Attributes.deprecated()).isPresent();
+    }
+
+    private static List<String> supertypesOf(ClassModel type) {
+        return Stream.concat(type.interfaces().stream(), type.superclass().stream())
+                .map(ApiSignatures::nameOf)
                 .toList();
     }
 
-    private static boolean canBeNamed(String name, Map<String, ClassFile> classes) {
-        return isVisible(classes.get(name).getAccessFlags())
+    private static boolean canBeNamed(String name, Map<String, ClassModel> classes) {
+        return isVisible(classes.get(name).flags())
                 && (!name.contains("$") || canBeNamed(name.substring(0, name.lastIndexOf('$')), classes));
     }
 
     /** Returns the supertypes, the permitted subtypes, and the types in the signatures of visible members. */
-    private static List<String> namedBy(ClassFile type) {
+    private static List<String> namedBy(ClassModel type) {
         List<String> names = new ArrayList<>(supertypesOf(type));
-        names.addAll(namedBy("", type.getAttributes()));
-        for (FieldInfo field : type.getFields()) {
-            if (isVisible(field.getAccessFlags())) {
-                names.addAll(namedBy(field.getDescriptor(), field.getAttributes()));
+        names.addAll(namedBy("", type));
+        for (FieldModel field : type.fields()) {
+            if (isVisible(field.flags())) {
+                names.addAll(namedBy(field.fieldType().stringValue(), field));
             }
         }
-        for (MethodInfo method : type.getMethods()) {
-            if (isVisible(method.getAccessFlags())) {
-                names.addAll(namedBy(method.getDescriptor(), method.getAttributes()));
+        for (MethodModel method : type.methods()) {
+            if (isVisible(method.flags())) {
+                names.addAll(namedBy(method.methodType().stringValue(), method));
             }
         }
         return names;
     }
 
-    private static List<String> namedBy(String descriptor, List<AttributeInfo> attributes) {
+    private static List<String> namedBy(String descriptor, AttributedElement element) {
         List<String> names = new ArrayList<>(all(TYPE, descriptor));
-        for (AttributeInfo attribute : attributes) {
-            if (attribute instanceof SignatureAttribute generic) {
-                names.addAll(all(TYPE, generic.getSignature()));
-            } else if (Set.of("Exceptions", "PermittedSubclasses").contains(attribute.getName())) {
-                // Both are a count and indexes into the constant pool, of two bytes each.
-                for (int position = 2; position < attribute.get().length; position += 2) {
-                    names.add(attribute.getConstPool().getClassInfo(ByteArray.readU16bit(attribute.get(), position)));
-                }
+        for (Attribute<?> attribute : element.attributes()) {
+            switch (attribute) {
+                case SignatureAttribute generic ->
+                    names.addAll(all(TYPE, generic.signature().stringValue()));
+                case ExceptionsAttribute thrown -> thrown.exceptions().forEach(type -> names.add(nameOf(type)));
+                case PermittedSubclassesAttribute permitted ->
+                    permitted.permittedSubclasses().forEach(type -> names.add(nameOf(type)));
+                default -> {}
             }
         }
         return names.stream().map(name -> name.replace('/', '.')).toList();
     }
 
-    private static boolean isVisible(int flags) {
-        return (flags & (AccessFlag.PUBLIC | AccessFlag.PROTECTED)) != 0;
+    private static String nameOf(ClassEntry type) {
+        return type.asInternalName().replace('/', '.');
+    }
+
+    private static boolean isVisible(AccessFlags flags) {
+        return flags.has(AccessFlag.PUBLIC) || flags.has(AccessFlag.PROTECTED);
     }
 
     private static List<String> all(Pattern pattern, String text) {
