@@ -84,7 +84,6 @@
     <slf4j.published.version>1.7.36</slf4j.published.version>
     <!-- Classes that are compiled against JUnit 5 also run on JUnit 6, and users bring either. -->
     <junit.version>5.14.5</junit.version>
-    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- For AssertJ. -->
     <bytebuddy.version>1.18.18</bytebuddy.version>

@@ -14,8 +14,6 @@
   <properties>
     <module.name>io.tidemark.junit5</module.name>
     <release.skip>false</release.skip>
-    <!-- The jar of an earlier build may have the private libraries already. -->
-    <maven.jar.forceCreation>true</maven.jar.forceCreation>
     <!-- That of the oldest Spring Boot that is tested. -->
     <spring.version>6.2.19</spring.version>
   </properties>
@@ -35,12 +33,6 @@
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
       <scope>provided</scope>
-    </dependency>
-    <!-- Lets Kafka's clients read another clock, in tests with @ClientClock. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <version>${asm.version}</version>
     </dependency>
     <!-- Used only in tests that Spring runs, in their version. -->
     <dependency>
@@ -110,29 +102,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>private-libraries</id>
-            <phase>${relocation.phase}</phase>
-            <configuration>
-              <artifactSet>
-                <includes>
-                  <include>org.ow2.asm:asm</include>
-                </includes>
-              </artifactSet>
-              <relocations>
-                <relocation>
-                  <pattern>org.objectweb.asm</pattern>
-                  <shadedPattern>${module.name}.shaded.asm</shadedPattern>
-                </relocation>
-              </relocations>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>

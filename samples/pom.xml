@@ -106,13 +106,6 @@
       <artifactId>slf4j-simple</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- UnusedFeaturesTest looks for it, and an installed Tidemark does not bring it. -->
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <version>${asm.version}</version>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-schema-registry</artifactId>

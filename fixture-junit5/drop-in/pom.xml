@@ -42,11 +42,6 @@
       <groupId>io.tidemark</groupId>
       <artifactId>tidemark-schema-registry</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-      <version>${asm.version}</version>
-    </dependency>
     <!-- Changes classes that are already loaded, under runners that have no earlier hook. -->
     <dependency>
       <groupId>net.bytebuddy</groupId>
@@ -231,15 +226,10 @@
             <configuration>
               <artifactSet>
                 <includes>
-                  <include>org.ow2.asm:asm</include>
                   <include>net.bytebuddy:byte-buddy-agent</include>
                 </includes>
               </artifactSet>
               <relocations>
-                <relocation>
-                  <pattern>org.objectweb.asm</pattern>
-                  <shadedPattern>${module.name}.shaded.asm</shadedPattern>
-                </relocation>
                 <relocation>
                   <pattern>net.bytebuddy.agent</pattern>
                   <shadedPattern>${module.name}.shaded.agent</shadedPattern>

@@ -7,6 +7,8 @@ import io.tidemark.Cluster;
 import io.tidemark.junit5.internal.nested.ClientVersion;
 import io.tidemark.settings.BackendType;
 import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.constant.ClassDesc;
 import java.lang.invoke.MethodHandles;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
@@ -24,8 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.Logger;
-import org.springframework.asm.ClassWriter;
-import org.springframework.asm.Opcodes;
 
 /** Tests from where the loader takes its classes, with a nearly empty jar as the other version of kafka-clients. */
 class ClientsLoaderTest {
@@ -67,9 +67,11 @@ class ClientsLoaderTest {
     })
     void classThatWasGeneratedForTheOriginalClassesIsHidden(String name, String parent, boolean isHidden)
             throws Exception {
-        ClassWriter writer = new ClassWriter(0);
-        writer.visit(Opcodes.V17, Opcodes.ACC_PUBLIC, "io/tidemark/junit5/" + name, null, parent, null);
-        Class<?> generated = MethodHandles.lookup().defineClass(writer.toByteArray());
+        byte[] classFile = ClassFile.of()
+                .build(
+                        ClassDesc.of("io.tidemark.junit5", name),
+                        type -> type.withSuperclass(ClassDesc.ofInternalName(parent)));
+        Class<?> generated = MethodHandles.lookup().defineClass(classFile);
 
         if (isHidden) {
             assertThatThrownBy(() -> loader.loadClass(generated.getName())).isInstanceOf(ClassNotFoundException.class);

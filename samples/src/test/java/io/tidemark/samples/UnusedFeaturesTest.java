@@ -138,6 +138,7 @@ class UnusedFeaturesTest {
                 "io.tidemark.internal.support.html",
                 "io.tidemark.internal.support.http",
                 "io.tidemark.internal.support.json",
+                "io.tidemark.junit5.internal.bytecode",
                 "io.tidemark.junit5.internal.manners.ReportOutput",
                 "io.tidemark.junit5.internal.manners.RunReport",
                 "io.tidemark.junit5.internal.repeat",
@@ -148,8 +149,7 @@ class UnusedFeaturesTest {
                 "io.tidemark.registry",
                 "io.tidemark.internal.content.secrets",
                 "io.tidemark.internal.content.tables",
-                "org.apache.avro",
-                "org.objectweb.asm"
+                "org.apache.avro"
             })
     void noClassOfAFeatureIsLoadedExceptTheProviderOfItsParameters(String prefix) {
         String path = "/" + prefix.replace('.', '/');

@@ -1,7 +1,16 @@
 package io.tidemark.spring.internal;
 
+import io.tidemark.junit5.internal.bytecode.ClassFiles;
 import java.io.IOException;
 import java.io.InputStream;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
@@ -13,17 +22,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import org.springframework.asm.ClassReader;
-import org.springframework.asm.ClassVisitor;
-import org.springframework.asm.ClassWriter;
-import org.springframework.asm.MethodVisitor;
-import org.springframework.asm.Opcodes;
-import org.springframework.asm.SpringAsmInfo;
-import org.springframework.asm.Type;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -37,7 +38,7 @@ final class ExitCalls implements BeanPostProcessor {
     private static final Pattern OF_LIBRARY = Pattern.compile("(javax?|jakarta|jdk|org/(springframework|apache))/");
     private static final Set<String> EXITS =
             Set.of("java/lang/System.exit", "java/lang/Runtime.exit", "java/lang/Runtime.halt");
-    private static final String REPLACEMENT = Type.getInternalName(InstanceExit.class);
+    private static final String REPLACEMENT = InstanceExit.class.getName().replace('.', '/');
 
     /** A class stays changed as long as the JVM runs. */
     private static final Set<String> SEARCHED = new HashSet<>(Set.of(REPLACEMENT));
@@ -46,7 +47,7 @@ final class ExitCalls implements BeanPostProcessor {
     public Object postProcessBeforeInitialization(Object bean, String name) {
         Class<?> type = ClassUtils.getUserClass(bean);
         if (type.getClassLoader() != null) {
-            search(Type.getInternalName(type), type.getClassLoader());
+            search(type.getName().replace('.', '/'), type.getClassLoader());
         }
         return bean;
     }
@@ -69,11 +70,12 @@ final class ExitCalls implements BeanPostProcessor {
             }
             SEARCHED.add(name);
             try (InputStream bytes = file.openStream()) {
-                Set<String> used = new HashSet<>();
-                ClassReader reader = new ClassReader(bytes);
-                reader.accept(new Replacing(null, used::add), ClassReader.SKIP_DEBUG);
-                next.addAll(used);
-                if (used.contains(REPLACEMENT)) {
+                List<InvokeInstruction> calls = callsIn(bytes.readAllBytes());
+                calls.stream()
+                        .map(call -> call.owner().asInternalName())
+                        .distinct()
+                        .forEach(next::add);
+                if (calls.stream().anyMatch(ExitCalls::isExit)) {
                     change(ClassUtils.resolveClassName(name.replace('/', '.'), loader));
                 }
             } catch (IOException | UnmodifiableClassException | RuntimeException | LinkageError e) {
@@ -96,51 +98,45 @@ final class ExitCalls implements BeanPostProcessor {
                     @Override
                     public byte @Nullable [] transform(
                             ClassLoader loader, String name, Class<?> type, ProtectionDomain domain, byte[] bytes) {
-                        if (type != exiting) {
-                            return null;
-                        }
-                        ClassWriter changed = new ClassWriter(0);
-                        new ClassReader(bytes).accept(new Replacing(changed, used -> {}), 0);
-                        return changed.toByteArray();
+                        return type == exiting
+                                ? ClassFiles.rewrite(
+                                        bytes, method -> isMain(method) ? CodeTransform.ACCEPT_ALL : ExitCalls::replace)
+                                : null;
                     }
                 },
                 true);
         jvm.retransformClasses(exiting);
     }
 
-    private static final class Replacing extends ClassVisitor {
-        private final Consumer<String> used;
+    private static List<InvokeInstruction> callsIn(byte[] classFile) {
+        return ClassFiles.parse(classFile).methods().stream()
+                .filter(method -> !isMain(method))
+                .flatMap(method -> method.code().stream())
+                .flatMap(CodeModel::elementStream)
+                .filter(InvokeInstruction.class::isInstance)
+                .map(InvokeInstruction.class::cast)
+                .toList();
+    }
 
-        /** @param used gets the classes that the changed code calls */
-        Replacing(@Nullable ClassVisitor next, Consumer<String> used) {
-            super(SpringAsmInfo.ASM_VERSION, next);
-            this.used = used;
-        }
+    private static boolean isMain(MethodModel method) {
+        return method.methodName().equalsString("main");
+    }
 
-        @Override
-        public MethodVisitor visitMethod(
-                int access, String method, String descriptor, String signature, String[] exceptions) {
-            MethodVisitor code = super.visitMethod(access, method, descriptor, signature, exceptions);
-            return method.equals("main")
-                    ? code
-                    : new MethodVisitor(api, code) {
-                        @Override
-                        public void visitMethodInsn(
-                                int opcode, String owner, String name, String type, boolean isInterface) {
-                            if (EXITS.contains(owner + "." + name)) {
-                                used.accept(REPLACEMENT);
-                                super.visitMethodInsn(
-                                        Opcodes.INVOKESTATIC,
-                                        REPLACEMENT,
-                                        name,
-                                        opcode == Opcodes.INVOKESTATIC ? type : "(Ljava/lang/Runtime;I)V",
-                                        false);
-                            } else {
-                                used.accept(owner);
-                                super.visitMethodInsn(opcode, owner, name, type, isInterface);
-                            }
-                        }
-                    };
+    private static boolean isExit(InvokeInstruction call) {
+        return EXITS.contains(call.owner().asInternalName() + "." + call.name().stringValue());
+    }
+
+    private static void replace(CodeBuilder code, CodeElement element) {
+        if (element instanceof InvokeInstruction call && isExit(call)) {
+            code.invokestatic(
+                    ClassDesc.ofInternalName(REPLACEMENT),
+                    call.name().stringValue(),
+                    call.opcode() == Opcode.INVOKESTATIC
+                            ? call.typeSymbol()
+                            : call.typeSymbol()
+                                    .insertParameterTypes(0, call.owner().asSymbol()));
+        } else {
+            code.with(element);
         }
     }
 }

@@ -1,20 +1,23 @@
 package io.tidemark.junit5.internal.nested;
 
 import io.tidemark.internal.clients.time.ClientTime;
+import io.tidemark.junit5.internal.bytecode.ClassFiles;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.Set;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /**
  * Changes a class file so that it reads the time from {@link ClientTime}, and waits by that time. Each such call becomes a
  * call of a static method with the same operands, so nothing else in the class changes.
  */
-final class ClockRewriter extends ClassVisitor {
-    private static final String TARGET = Type.getInternalName(ClientTime.class);
+final class ClockRewriter {
+    private static final ClassDesc TARGET = ClassDesc.of(ClientTime.class.getName());
     private static final String TIMEOUT = "(JLjava/util/concurrent/TimeUnit;)";
     private static final String FUTURE = "java/util/concurrent/Future";
 
@@ -28,36 +31,37 @@ final class ClockRewriter extends ClassVisitor {
             "java/util/concurrent/CountDownLatch.await" + TIMEOUT + "Z",
             FUTURE + ".get" + TIMEOUT + "Ljava/lang/Object;");
 
-    private ClockRewriter(ClassVisitor next) {
-        super(Opcodes.ASM9, next);
-    }
+    private ClockRewriter() {}
 
     static byte[] rewrite(byte[] classFile) {
-        ClassReader reader = new ClassReader(classFile);
-        ClassWriter writer = new ClassWriter(reader, 0);
-        reader.accept(new ClockRewriter(writer), 0);
-        return writer.toByteArray();
-    }
-
-    @Override
-    public MethodVisitor visitMethod(int access, String name, String type, String signature, String[] exceptions) {
-        return new Calls(super.visitMethod(access, name, type, signature, exceptions));
-    }
-
-    private static final class Calls extends MethodVisitor {
-        Calls(MethodVisitor next) {
-            super(Opcodes.ASM9, next);
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String type, boolean isInterface) {
-            String declaring = owner.equals("java/util/concurrent/CompletableFuture") ? FUTURE : owner;
-            if (opcode == Opcodes.INVOKESPECIAL || !CALLS.contains(declaring + "." + name + type)) {
-                super.visitMethodInsn(opcode, owner, name, type, isInterface);
-                return;
+        for (PoolEntry constant : ClassFiles.parse(classFile).constantPool()) {
+            if (constant instanceof MemberRefEntry method && usesTime(method)) {
+                return ClassFiles.rewrite(classFile, _ -> ClockRewriter::redirect);
             }
-            String withReceiver = opcode == Opcodes.INVOKESTATIC ? type : "(L" + declaring + ";" + type.substring(1);
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, TARGET, name, withReceiver, false);
         }
+        return classFile;
+    }
+
+    private static void redirect(CodeBuilder code, CodeElement element) {
+        if (element instanceof InvokeInstruction call
+                && call.opcode() != Opcode.INVOKESPECIAL
+                && usesTime(call.method())) {
+            MethodTypeDesc type = call.opcode() == Opcode.INVOKESTATIC
+                    ? call.typeSymbol()
+                    : call.typeSymbol().insertParameterTypes(0, ClassDesc.ofInternalName(declaring(call.method())));
+            code.invokestatic(TARGET, call.name().stringValue(), type);
+        } else {
+            code.with(element);
+        }
+    }
+
+    private static boolean usesTime(MemberRefEntry method) {
+        return CALLS.contains(declaring(method) + "." + method.name().stringValue()
+                + method.type().stringValue());
+    }
+
+    private static String declaring(MemberRefEntry method) {
+        String owner = method.owner().asInternalName();
+        return owner.equals("java/util/concurrent/CompletableFuture") ? FUTURE : owner;
     }
 }

@@ -1,19 +1,21 @@
 package io.tidemark.junit5.internal.nested;
 
 import io.tidemark.broker.disk.FileTree;
+import io.tidemark.junit5.internal.bytecode.ClassFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.constantpool.StringEntry;
+import java.lang.classfile.instruction.ConstantInstruction.LoadConstantInstruction;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.constant.ClassDesc;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -56,44 +58,25 @@ public final class StreamsState {
 
     /** Changes the one class that reads {@code state.dir}, so that the value passes {@link #inPlaceOf}. */
     static byte[] rewrite(byte[] classFile) {
-        ClassReader reader = new ClassReader(classFile);
-        if (!reader.getClassName().equals(DIRECTORY)) {
-            return classFile;
-        }
-        ClassWriter writer = new ClassWriter(reader, 0);
-        reader.accept(
-                new ClassVisitor(Opcodes.ASM9, writer) {
-                    @Override
-                    public MethodVisitor visitMethod(
-                            int access, String name, String type, String signature, String[] exceptions) {
-                        return new Reads(super.visitMethod(access, name, type, signature, exceptions));
-                    }
-                },
-                0);
-        return writer.toByteArray();
+        return ClassFiles.parse(classFile).thisClass().name().equalsString(DIRECTORY)
+                ? ClassFiles.rewrite(classFile, _ -> CodeTransform.ofStateful(Reads::new))
+                : classFile;
     }
 
-    private static final class Reads extends MethodVisitor {
+    private static final class Reads implements CodeTransform {
         private boolean isStateDir;
 
-        Reads(MethodVisitor next) {
-            super(Opcodes.ASM9, next);
-        }
-
         @Override
-        public void visitLdcInsn(Object constant) {
-            isStateDir = constant.equals("state.dir");
-            super.visitLdcInsn(constant);
-        }
-
-        @Override
-        public void visitMethodInsn(int opcode, String owner, String name, String type, boolean isInterface) {
-            super.visitMethodInsn(opcode, owner, name, type, isInterface);
-            if (isStateDir && name.equals("getString")) {
-                super.visitMethodInsn(
-                        Opcodes.INVOKESTATIC, Type.getInternalName(StreamsState.class), "inPlaceOf", type, false);
+        public void accept(CodeBuilder code, CodeElement element) {
+            code.with(element);
+            if (element instanceof LoadConstantInstruction constant) {
+                isStateDir = constant.constantEntry() instanceof StringEntry text && text.equalsString("state.dir");
+            } else if (element instanceof InvokeInstruction call) {
+                if (isStateDir && call.name().equalsString("getString")) {
+                    code.invokestatic(ClassDesc.of(StreamsState.class.getName()), "inPlaceOf", call.typeSymbol());
+                }
+                isStateDir = false;
             }
-            isStateDir = false;
         }
     }
 }

@@ -1,12 +1,31 @@
 package io.tidemark.dropin.internal.patch;
 
+import static java.lang.constant.ConstantDescs.CD_Character;
+import static java.lang.constant.ConstantDescs.CD_Integer;
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_void;
+
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Label;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.TypeKind;
+import java.lang.classfile.attribute.StackMapFrameInfo;
+import java.lang.classfile.attribute.StackMapFrameInfo.ObjectVerificationTypeInfo;
+import java.lang.classfile.attribute.StackMapFrameInfo.SimpleVerificationTypeInfo;
+import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
+import java.lang.classfile.attribute.StackMapTableAttribute;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.reflect.AccessFlag;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.objectweb.asm.Label;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /**
  * Lets instance methods ask a handler first. They then begin with:
@@ -22,8 +41,7 @@ public final class Diversion {
     /** The result of a handler that leaves the call to the original method. */
     public static final Object ORIGINAL = new Object();
 
-    private static final String OBJECT = "java/lang/Object";
-    private static final String ON = "(Ljava/lang/Object;Ljava/lang/String;[Ljava/lang/Object;)Ljava/lang/Object;";
+    private static final MethodTypeDesc ON = MethodTypeDesc.of(CD_Object, CD_Object, CD_String, CD_Object.arrayType());
 
     private Diversion() {}
 
@@ -39,19 +57,21 @@ public final class Diversion {
         List<String> names = List.of(methods);
         return new Patch.Edit(
                 List.of(),
-                (name, descriptor, access, code, matched) -> (access & Opcodes.ACC_STATIC) != 0 || !names.contains(name)
-                        ? code
-                        : diverted(handler, name, descriptor, code, matched));
+                (method, matched) -> method.flags().has(AccessFlag.STATIC)
+                                || !names.contains(method.methodName().stringValue())
+                        ? CodeTransform.ACCEPT_ALL
+                        : diverted(handler, method, matched));
     }
 
     /** Diverts all methods that other classes can call, so that the handler also learns of those that a later version adds. */
     public static Patch.Edit ofAll(Class<?> handler, String... required) {
-        int internal = Opcodes.ACC_STATIC | Opcodes.ACC_PRIVATE | Opcodes.ACC_SYNTHETIC;
+        int internal = ClassFile.ACC_STATIC | ClassFile.ACC_PRIVATE | ClassFile.ACC_SYNTHETIC;
         return new Patch.Edit(
                 to(handler, required).places(),
-                (name, descriptor, access, code, matched) -> (access & internal) != 0 || name.equals("<init>")
-                        ? code
-                        : diverted(handler, name, descriptor, code, matched));
+                (method, matched) -> (method.flags().flagsMask() & internal) != 0
+                                || method.methodName().equalsString("<init>")
+                        ? CodeTransform.ACCEPT_ALL
+                        : diverted(handler, method, matched));
     }
 
     /** Returns an edit after which methods whose names have a prefix ask the handler, in place of reading a field. */
@@ -59,82 +79,84 @@ public final class Diversion {
         String place = field + " in " + methodPrefix + "()";
         return new Patch.Edit(
                 List.of(place),
-                (name, descriptor, access, code, matched) -> !name.startsWith(methodPrefix)
-                        ? code
-                        : new MethodVisitor(Opcodes.ASM9, code) {
-                            @Override
-                            public void visitFieldInsn(int opcode, String owner, String fieldName, String type) {
-                                if (opcode == Opcodes.GETFIELD && fieldName.equals(field)) {
-                                    matched.add(place);
-                                    call(code, handler, field, new Type[0]);
-                                } else {
-                                    super.visitFieldInsn(opcode, owner, fieldName, type);
-                                }
+                (method, matched) -> !method.methodName().stringValue().startsWith(methodPrefix)
+                        ? CodeTransform.ACCEPT_ALL
+                        : (code, element) -> {
+                            if (element instanceof FieldInstruction read
+                                    && read.opcode() == Opcode.GETFIELD
+                                    && read.name().equalsString(field)) {
+                                matched.add(place);
+                                call(code, handler, field, List.of());
+                            } else {
+                                code.with(element);
                             }
                         });
     }
 
-    private static MethodVisitor diverted(
-            Class<?> handler, String name, String descriptor, MethodVisitor code, Set<String> matched) {
-        return new MethodVisitor(Opcodes.ASM9, code) {
-            @Override
-            public void visitCode() {
-                super.visitCode();
-                matched.add(name + "()");
-                Label original = new Label();
-                code.visitVarInsn(Opcodes.ALOAD, 0);
-                call(code, handler, name, Type.getArgumentTypes(descriptor));
-                code.visitInsn(Opcodes.DUP);
-                code.visitFieldInsn(
-                        Opcodes.GETSTATIC, Type.getInternalName(Diversion.class), "ORIGINAL", "L" + OBJECT + ";");
-                code.visitJumpInsn(Opcodes.IF_ACMPEQ, original);
-                returnAs(code, Type.getReturnType(descriptor));
-                code.visitLabel(original);
-                code.visitFrame(Opcodes.F_SAME1, 0, null, 1, new Object[] {OBJECT});
-                code.visitInsn(Opcodes.POP);
-            }
-        };
+    private static CodeTransform diverted(Class<?> handler, MethodModel method, Set<String> matched) {
+        matched.add(Patch.placeOf(method));
+        MethodTypeDesc type = method.methodTypeSymbol();
+        return Patch.atStart(code -> {
+            Label original = code.newLabel();
+            code.aload(0);
+            call(code, handler, method.methodName().stringValue(), type.parameterList());
+            code.dup()
+                    .getstatic(ClassDesc.of(Diversion.class.getName()), "ORIGINAL", CD_Object)
+                    .if_acmpeq(original);
+            returnAs(code, type.returnType());
+            code.labelBinding(original).with(frameAt(original, method)).pop();
+        });
+    }
+
+    /** Returns the frame in which the variables are those of the method's start, and the stack has the result of the handler. */
+    private static StackMapTableAttribute frameAt(Label label, MethodModel method) {
+        List<VerificationTypeInfo> variables = new ArrayList<>();
+        variables.add(
+                ObjectVerificationTypeInfo.of(method.parent().orElseThrow().thisClass()));
+        for (ClassDesc parameter : method.methodTypeSymbol().parameterList()) {
+            variables.add(
+                    switch (TypeKind.from(parameter)) {
+                        case REFERENCE -> ObjectVerificationTypeInfo.of(parameter);
+                        case LONG -> SimpleVerificationTypeInfo.LONG;
+                        case FLOAT -> SimpleVerificationTypeInfo.FLOAT;
+                        case DOUBLE -> SimpleVerificationTypeInfo.DOUBLE;
+                        default -> SimpleVerificationTypeInfo.INTEGER;
+                    });
+        }
+        return StackMapTableAttribute.of(
+                List.of(StackMapFrameInfo.of(label, variables, List.of(ObjectVerificationTypeInfo.of(CD_Object)))));
     }
 
     /** Calls the handler for the object on the stack. */
-    private static void call(MethodVisitor code, Class<?> handler, String name, Type[] arguments) {
-        code.visitLdcInsn(name);
-        code.visitLdcInsn(arguments.length);
-        code.visitTypeInsn(Opcodes.ANEWARRAY, OBJECT);
-        int slot = 1;
-        for (int i = 0; i < arguments.length; i++) {
-            code.visitInsn(Opcodes.DUP);
-            code.visitLdcInsn(i);
-            code.visitVarInsn(arguments[i].getOpcode(Opcodes.ILOAD), slot);
-            slot += arguments[i].getSize();
-            if (arguments[i].getSort() < Type.ARRAY) {
-                String box = boxOf(arguments[i]);
-                code.visitMethodInsn(
-                        Opcodes.INVOKESTATIC, box, "valueOf", "(" + arguments[i] + ")L" + box + ";", false);
+    private static void call(CodeBuilder code, Class<?> handler, String name, List<ClassDesc> arguments) {
+        code.ldc(name).loadConstant(arguments.size()).anewarray(CD_Object);
+        for (int i = 0; i < arguments.size(); i++) {
+            ClassDesc argument = arguments.get(i);
+            code.dup().loadConstant(i).loadLocal(TypeKind.from(argument), code.parameterSlot(i));
+            if (argument.isPrimitive()) {
+                code.invokestatic(boxOf(argument), "valueOf", MethodTypeDesc.of(boxOf(argument), argument));
             }
-            code.visitInsn(Opcodes.AASTORE);
+            code.aastore();
         }
-        code.visitMethodInsn(Opcodes.INVOKESTATIC, Type.getInternalName(handler), "on", ON, false);
+        code.invokestatic(ClassDesc.of(handler.getName()), "on", ON);
     }
 
-    private static void returnAs(MethodVisitor code, Type type) {
-        if (type.getSort() >= Type.ARRAY) {
-            code.visitTypeInsn(Opcodes.CHECKCAST, type.getInternalName());
-        } else if (type.getSort() != Type.VOID) {
-            code.visitTypeInsn(Opcodes.CHECKCAST, boxOf(type));
-            code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, boxOf(type), type.getClassName() + "Value", "()" + type, false);
+    private static void returnAs(CodeBuilder code, ClassDesc type) {
+        if (!type.isPrimitive()) {
+            code.checkcast(type);
+        } else if (!type.equals(CD_void)) {
+            code.checkcast(boxOf(type))
+                    .invokevirtual(boxOf(type), type.displayName() + "Value", MethodTypeDesc.of(type));
         }
-        code.visitInsn(type.getOpcode(Opcodes.IRETURN));
+        code.return_(TypeKind.from(type));
     }
 
-    private static String boxOf(Type primitive) {
-        return switch (primitive.getSort()) {
-            case Type.INT -> "java/lang/Integer";
-            case Type.CHAR -> "java/lang/Character";
-            default -> {
-                String name = primitive.getClassName();
-                yield "java/lang/" + Character.toUpperCase(name.charAt(0)) + name.substring(1);
-            }
+    private static ClassDesc boxOf(ClassDesc primitive) {
+        String name = primitive.displayName();
+        return switch (name) {
+            case "int" -> CD_Integer;
+            case "char" -> CD_Character;
+            default -> ClassDesc.of("java.lang", Character.toUpperCase(name.charAt(0)) + name.substring(1));
         };
     }
 }

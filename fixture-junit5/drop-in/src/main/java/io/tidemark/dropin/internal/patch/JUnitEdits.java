@@ -1,16 +1,28 @@
 package io.tidemark.dropin.internal.patch;
 
+import static java.lang.constant.ConstantDescs.CD_Class;
+import static java.lang.constant.ConstantDescs.CD_Object;
+import static java.lang.constant.ConstantDescs.CD_String;
+import static java.lang.constant.ConstantDescs.CD_void;
+
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import java.util.function.Consumer;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
-import org.objectweb.asm.Type;
 
 /** The changes that put the drop-in around each test. */
 public final class JUnitEdits {
-    private static final String REGISTRY = "org/junit/jupiter/engine/extension/MutableExtensionRegistry";
-    private static final String STATEMENT = "Lorg/junit/runners/model/Statement;";
-    private static final String OF_TEST = "(" + STATEMENT + "Lorg/junit/runner/Description;";
+    private static final ClassDesc REGISTRY =
+            ClassDesc.of("org.junit.jupiter.engine.extension.MutableExtensionRegistry");
+    private static final ClassDesc STATEMENT = ClassDesc.of("org.junit.runners.model.Statement");
+    private static final ClassDesc DESCRIPTION = ClassDesc.of("org.junit.runner.Description");
+    private static final MethodTypeDesc AROUND = MethodTypeDesc.of(STATEMENT, STATEMENT, DESCRIPTION);
+    private static final String OF_TEST = "(" + STATEMENT.descriptorString() + DESCRIPTION.descriptorString();
 
     private JUnitEdits() {}
 
@@ -21,101 +33,79 @@ public final class JUnitEdits {
      */
     public static Patch.Edit defaultExtension(String extension) {
         return beforeReturn("createRegistryWithDefaultExtensions", code -> {
-            code.visitInsn(Opcodes.DUP);
+            code.dup();
             loadClass(code, extension);
-            code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, REGISTRY, "registerExtension", "(Ljava/lang/Class;)V", false);
+            code.invokevirtual(REGISTRY, "registerExtension", MethodTypeDesc.of(CD_void, CD_Class));
         });
     }
 
     /** Inserts code at each return of a method, where the returned object is on top of the stack. */
-    private static Patch.Edit beforeReturn(String method, Consumer<MethodVisitor> insertion) {
+    private static Patch.Edit beforeReturn(String name, Consumer<CodeBuilder> insertion) {
         return new Patch.Edit(
-                List.of(method + "()"),
-                (name, descriptor, access, code, matched) -> !name.equals(method)
-                        ? code
-                        : new MethodVisitor(Opcodes.ASM9, code) {
-                            @Override
-                            public void visitInsn(int opcode) {
-                                if (opcode == Opcodes.ARETURN) {
-                                    matched.add(name + "()");
-                                    insertion.accept(code);
-                                }
-                                super.visitInsn(opcode);
+                List.of(name + "()"),
+                (method, matched) -> !method.methodName().equalsString(name)
+                        ? CodeTransform.ACCEPT_ALL
+                        : (code, element) -> {
+                            if (element instanceof ReturnInstruction end && end.opcode() == Opcode.ARETURN) {
+                                matched.add(Patch.placeOf(method));
+                                insertion.accept(code);
                             }
+                            code.with(element);
                         });
     }
 
-    private static void loadClass(MethodVisitor code, String name) {
-        String attempt = "org/junit/platform/commons/function/Try";
-        code.visitLdcInsn(name);
-        code.visitMethodInsn(
-                Opcodes.INVOKESTATIC,
-                "org/junit/platform/commons/support/ReflectionSupport",
-                "tryToLoadClass",
-                "(Ljava/lang/String;)L" + attempt + ";",
-                false);
-        code.visitMethodInsn(Opcodes.INVOKEVIRTUAL, attempt, "toOptional", "()Ljava/util/Optional;", false);
-        code.visitLdcInsn(Type.getObjectType("org/junit/jupiter/engine/extension/DisabledCondition"));
-        code.visitMethodInsn(
-                Opcodes.INVOKEVIRTUAL, "java/util/Optional", "orElse", "(Ljava/lang/Object;)Ljava/lang/Object;", false);
-        code.visitTypeInsn(Opcodes.CHECKCAST, "java/lang/Class");
+    private static void loadClass(CodeBuilder code, String name) {
+        ClassDesc attempt = ClassDesc.of("org.junit.platform.commons.function.Try");
+        ClassDesc optional = ClassDesc.of("java.util.Optional");
+        code.ldc(name)
+                .invokestatic(
+                        ClassDesc.of("org.junit.platform.commons.support.ReflectionSupport"),
+                        "tryToLoadClass",
+                        MethodTypeDesc.of(attempt, CD_String))
+                .invokevirtual(attempt, "toOptional", MethodTypeDesc.of(optional))
+                .ldc(ClassDesc.of("org.junit.jupiter.engine.extension.DisabledCondition"))
+                .invokevirtual(optional, "orElse", MethodTypeDesc.of(CD_Object, CD_Object))
+                .checkcast(CD_Class);
     }
 
     /** Lets {@code ParentRunner.runLeaf} of JUnit 4 run {@code Wrapper.around(statement, description)}. */
     public static Patch.Edit aroundEachTest(String wrapper) {
-        return new Patch.Edit(
-                List.of("runLeaf()"),
-                (name, descriptor, access, code, matched) -> !name.equals("runLeaf") || !descriptor.startsWith(OF_TEST)
-                        ? code
-                        : new MethodVisitor(Opcodes.ASM9, code) {
-                            @Override
-                            public void visitCode() {
-                                super.visitCode();
-                                matched.add(name + "()");
-                                code.visitVarInsn(Opcodes.ALOAD, 1);
-                                code.visitVarInsn(Opcodes.ALOAD, 2);
-                                code.visitMethodInsn(
-                                        Opcodes.INVOKESTATIC,
-                                        wrapper.replace('.', '/'),
-                                        "around",
-                                        OF_TEST + ")" + STATEMENT,
-                                        false);
-                                code.visitVarInsn(Opcodes.ASTORE, 1);
-                            }
-                        });
+        return new Patch.Edit(List.of("runLeaf()"), (method, matched) -> {
+            if (!method.methodName().equalsString("runLeaf")
+                    || !method.methodType().stringValue().startsWith(OF_TEST)) {
+                return CodeTransform.ACCEPT_ALL;
+            }
+            matched.add(Patch.placeOf(method));
+            return Patch.atStart(code -> code.aload(1)
+                    .aload(2)
+                    .invokestatic(ClassDesc.of(wrapper), "around", AROUND)
+                    .astore(1));
+        });
     }
 
     /** Lets {@code ParentRunner.classBlock} of JUnit 4 return {@code Wrapper.aroundClass(statement, description)}. */
     public static Patch.Edit aroundEachClass(String wrapper) {
-        return beforeReturn("classBlock", code -> {
-            code.visitVarInsn(Opcodes.ALOAD, 0);
-            code.visitMethodInsn(
-                    Opcodes.INVOKEVIRTUAL,
-                    "org/junit/runner/Runner",
-                    "getDescription",
-                    "()Lorg/junit/runner/Description;",
-                    false);
-            code.visitMethodInsn(
-                    Opcodes.INVOKESTATIC, wrapper.replace('.', '/'), "aroundClass", OF_TEST + ")" + STATEMENT, false);
-        });
+        return beforeReturn("classBlock", code -> code.aload(0)
+                .invokevirtual(
+                        ClassDesc.of("org.junit.runner.Runner"), "getDescription", MethodTypeDesc.of(DESCRIPTION))
+                .invokestatic(ClassDesc.of(wrapper), "aroundClass", AROUND));
     }
 
     /** Turns each call {@code target.method(arguments)} of an interface into {@code Hook.method(target, arguments)}. */
     public static Patch.Edit redirect(String hook, String... methods) {
         List<String> calls = List.of(methods);
-        return new Patch.Edit(
-                calls, (name, descriptor, access, code, matched) -> new MethodVisitor(Opcodes.ASM9, code) {
-                    @Override
-                    public void visitMethodInsn(
-                            int opcode, String owner, String call, String type, boolean isInterface) {
-                        if (opcode == Opcodes.INVOKEINTERFACE && calls.contains(call)) {
-                            matched.add(call);
-                            String withTarget = "(L" + owner + ";" + type.substring(1);
-                            code.visitMethodInsn(Opcodes.INVOKESTATIC, hook.replace('.', '/'), call, withTarget, false);
-                        } else {
-                            super.visitMethodInsn(opcode, owner, call, type, isInterface);
-                        }
-                    }
-                });
+        return new Patch.Edit(calls, (_, matched) -> (code, element) -> {
+            if (element instanceof InvokeInstruction call
+                    && call.opcode() == Opcode.INVOKEINTERFACE
+                    && calls.contains(call.name().stringValue())) {
+                matched.add(call.name().stringValue());
+                code.invokestatic(
+                        ClassDesc.of(hook),
+                        call.name().stringValue(),
+                        call.typeSymbol().insertParameterTypes(0, call.owner().asSymbol()));
+            } else {
+                code.with(element);
+            }
+        });
     }
 }

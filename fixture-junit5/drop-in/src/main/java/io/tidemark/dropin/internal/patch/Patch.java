@@ -1,17 +1,18 @@
 package io.tidemark.dropin.internal.patch;
 
+import io.tidemark.junit5.internal.bytecode.ClassFiles;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
+import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
+import java.lang.reflect.AccessFlag;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import org.objectweb.asm.ClassReader;
-import org.objectweb.asm.ClassVisitor;
-import org.objectweb.asm.ClassWriter;
-import org.objectweb.asm.FieldVisitor;
-import org.objectweb.asm.MethodVisitor;
-import org.objectweb.asm.Opcodes;
 
 /**
  * The changes to one class, and what they need in it. A patch without edits only checks the class.
@@ -25,11 +26,11 @@ public record Patch(String className, String neighbour, List<Edit> edits, List<S
 
     public interface Change {
         /**
-         * Returns a visitor that writes the changed method to {@code code}, or {@code code} itself for no change.
+         * Returns the change of a method that has code, as {@link ClassFiles#rewrite} takes it.
          *
          * @param matched gets each place that is changed
          */
-        MethodVisitor of(String name, String descriptor, int access, MethodVisitor code, Set<String> matched);
+        CodeTransform of(MethodModel method, Set<String> matched);
     }
 
     /** Returns a patch of a class; both names are simple names in the package. */
@@ -49,32 +50,11 @@ public record Patch(String className, String neighbour, List<Edit> edits, List<S
     /** @throws IllegalArgumentException if an edit has not matched, or a member is missing */
     byte[] applyTo(byte[] classFile) {
         Set<String> declared = new HashSet<>();
+        ClassModel model = ClassFiles.parse(classFile);
+        model.fields().forEach(field -> declared.add(field.fieldName().stringValue()));
+        model.methods().forEach(method -> declared.add(placeOf(method)));
         Set<String> matched = new HashSet<>();
-        ClassReader reader = new ClassReader(classFile);
-        ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
-        reader.accept(
-                new ClassVisitor(Opcodes.ASM9, writer) {
-                    @Override
-                    public FieldVisitor visitField(
-                            int access, String name, String descriptor, String signature, @Nullable Object value) {
-                        declared.add(name);
-                        return super.visitField(access, name, descriptor, signature, value);
-                    }
-
-                    @Override
-                    public MethodVisitor visitMethod(
-                            int access, String name, String descriptor, String signature, String[] exceptions) {
-                        declared.add(name + "()");
-                        MethodVisitor code = super.visitMethod(access, name, descriptor, signature, exceptions);
-                        if ((access & Opcodes.ACC_BRIDGE) == 0) {
-                            for (Edit edit : edits) {
-                                code = edit.change.of(name, descriptor, access, code, matched);
-                            }
-                        }
-                        return code;
-                    }
-                },
-                0);
+        byte[] changed = ClassFiles.rewrite(classFile, method -> changeOf(method, matched));
         List<String> missing = Stream.concat(
                         edits.stream().flatMap(edit -> edit.places.stream()).filter(place -> !matched.contains(place)),
                         members.stream().filter(names -> Arrays.stream(names.split("\\|"))
@@ -83,6 +63,35 @@ public record Patch(String className, String neighbour, List<Edit> edits, List<S
         if (!missing.isEmpty()) {
             throw new IllegalArgumentException(className + " lacks " + missing);
         }
-        return writer.toByteArray();
+        return changed;
+    }
+
+    /** What the first edit inserts at the start of a method runs first. */
+    private CodeTransform changeOf(MethodModel method, Set<String> matched) {
+        return edits.stream()
+                .filter(_ -> !method.flags().has(AccessFlag.BRIDGE))
+                .map(edit -> edit.change.of(method, matched))
+                .filter(change -> change != CodeTransform.ACCEPT_ALL)
+                .reduce((earlier, later) -> later.andThen(earlier))
+                .orElse(CodeTransform.ACCEPT_ALL);
+    }
+
+    static String placeOf(MethodModel method) {
+        return method.methodName().stringValue() + "()";
+    }
+
+    /** Returns a change that inserts code at the start of a method. */
+    static CodeTransform atStart(Consumer<CodeBuilder> insertion) {
+        return new CodeTransform() {
+            @Override
+            public void atStart(CodeBuilder code) {
+                insertion.accept(code);
+            }
+
+            @Override
+            public void accept(CodeBuilder code, CodeElement element) {
+                code.with(element);
+            }
+        };
     }
 }

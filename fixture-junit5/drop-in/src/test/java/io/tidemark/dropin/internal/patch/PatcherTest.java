@@ -70,6 +70,30 @@ public class PatcherTest {
         assertThat(new Newer().later(1, 2, 3, 'b')).isEqualTo(7);
     }
 
+    static class Looping {
+        int lastDigit(int number, long unused) {
+            while (number > 9) {
+                number -= 10;
+            }
+            return number;
+        }
+    }
+
+    @Test
+    void methodThatBeginsWithALoopAsksTheHandlerOnlyAtItsStart() throws Exception {
+        Looping loaded = new Looping();
+
+        patcher.apply(Patch.of(
+                getClass().getPackageName(),
+                "PatcherTest$Looping",
+                "PatcherTest",
+                Diversion.to(PatcherTest.class, "lastDigit"),
+                Diversion.ofAll(PatcherTest.class)));
+
+        assertThat(loaded.lastDigit(0, 0)).isEqualTo("lastDigit".length());
+        assertThat(loaded.lastDigit(20, 0)).isZero();
+    }
+
     @Test
     void agentChangesAClassThatIsAlreadyLoaded() throws Exception {
         Loaded loaded = new Loaded();
