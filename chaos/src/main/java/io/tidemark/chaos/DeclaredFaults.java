@@ -25,7 +25,7 @@ final class DeclaredFaults {
             throw new IllegalStateException("maybe() applies to the last declared fault, and none was declared:"
                     + " declare the fault first, then call maybe()");
         }
-        all.get(all.size() - 1).maybe();
+        all.getLast().maybe();
     }
 
     /** Gives each fault a last moment to be triggered, for example by the next heartbeat of a consumer. */

@@ -61,7 +61,7 @@ final class LogComparison {
             bytes[0] += HeapBudget.sizeOf(record);
             return bytes[0] < PART_BYTES;
         });
-        return isLast ? Long.MAX_VALUE : part.get(part.size() - 1).offset() + 1;
+        return isLast ? Long.MAX_VALUE : part.getLast().offset() + 1;
     }
 
     private void compare(List<ReplicaRecord> part, long fromOffset, long endOffset) {

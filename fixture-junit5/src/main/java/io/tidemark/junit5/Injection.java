@@ -168,11 +168,11 @@ record Injection(List<ParameterProvider> providers, List<ClusterOwner> owners) {
         }
         List<BootstrapServers> address = point.annotationsOfType(BootstrapServers.class);
         if (!address.isEmpty()) {
-            return addressOf(point, of.cluster(), address.get(address.size() - 1));
+            return addressOf(point, of.cluster(), address.getLast());
         }
         List<Topic> topics = point.annotationsOfType(Topic.class);
         if (!topics.isEmpty()) {
-            return topicOf(point, of.cluster(), topics.get(topics.size() - 1), scope.placeholders());
+            return topicOf(point, of.cluster(), topics.getLast(), scope.placeholders());
         }
         if (point.rawType() == Cluster.class) {
             return of.cluster();
@@ -211,7 +211,7 @@ record Injection(List<ParameterProvider> providers, List<ClusterOwner> owners) {
 
     private static InjectionScope scopeFor(InjectionPoint point, TestScope scope) {
         List<FromCluster> from = point.annotationsOfType(FromCluster.class);
-        String name = from.isEmpty() ? "" : from.get(from.size() - 1).value();
+        String name = from.isEmpty() ? "" : from.getLast().value();
         return name.isEmpty() ? scope : new ScopeOfCluster(scope, scope.clusterNamed(name, point.toString()));
     }
 

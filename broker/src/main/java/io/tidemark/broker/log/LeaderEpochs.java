@@ -229,7 +229,7 @@ final class LeaderEpochs {
         if (before.isEmpty()) {
             return;
         }
-        int kept = before.get(before.size() - 1);
+        int kept = before.getLast();
         before.forEach(startOffsets::remove);
         if (!startOffsets.containsValue(logStartOffset)) {
             startOffsets.put(kept, logStartOffset);

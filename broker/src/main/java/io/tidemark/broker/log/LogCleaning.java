@@ -121,7 +121,7 @@ public final class LogCleaning {
      * #enter} and {@link #leave}.
      */
     public SegmentReplacement replace(List<SegmentSource> group) throws IOException {
-        LogSegment last = group.get(group.size() - 1).segment();
+        LogSegment last = group.getLast().segment();
         SegmentReplacement replacement = new SegmentReplacement(
                 group,
                 LogSegment.createCleaned(

@@ -263,7 +263,7 @@ public final class PartitionLog {
         }
         createFiles();
         long firstOffset = batches.get(0).baseOffset();
-        long lastOffset = batches.get(batches.size() - 1).lastOffset();
+        long lastOffset = batches.getLast().lastOffset();
         long maxTimestamp = RecordBatch.NO_TIMESTAMP;
         for (RecordBatch batch : batches) {
             maxTimestamp = Math.max(maxTimestamp, batch.maxTimestamp());

@@ -52,6 +52,6 @@ final class ConnectorErrors {
         if (causes.isEmpty()) {
             return RootCause.shortened(trace.lines().findFirst().orElse("it has reported no exception"), LONGEST_QUOTE);
         }
-        return causes.get(causes.size() - 1) + (causes.size() == 1 ? "" : ". It was reported as " + causes.get(0));
+        return causes.getLast() + (causes.size() == 1 ? "" : ". It was reported as " + causes.get(0));
     }
 }

@@ -32,7 +32,7 @@ final class DeclaredWorkers {
             List<KafkaConnect> found = new InjectionPoint(point.type(), point.rawType(), place, point.description())
                     .annotationsOfType(KafkaConnect.class);
             if (!found.isEmpty()) {
-                return Optional.of(settingsOf(found.get(found.size() - 1), point));
+                return Optional.of(settingsOf(found.getLast(), point));
             }
         }
         return Optional.empty();

@@ -32,7 +32,7 @@ record ExampleField(List<String> path, String text) {
     }
 
     String name() {
-        return path.get(path.size() - 1);
+        return path.getLast();
     }
 
     /** Returns for example {@code value.items[].sku}. */

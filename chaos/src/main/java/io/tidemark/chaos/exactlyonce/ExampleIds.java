@@ -146,7 +146,7 @@ record ExampleIds(String topic, List<ExampleField> fields) {
     }
 
     private static String last(List<String> names) {
-        return names.isEmpty() ? "" : names.get(names.size() - 1);
+        return names.isEmpty() ? "" : names.getLast();
     }
 
     private static String letters(String name) {

@@ -176,10 +176,10 @@ final class BackgroundPlayer implements FaultPlayer {
             return schedule;
         }
         List<Step> steps = new ArrayList<>(begun);
-        if (!steps.isEmpty() && steps.get(steps.size() - 1).faultType().isFault()) {
+        if (!steps.isEmpty() && steps.getLast().faultType().isFault()) {
             // Each round of random faults ends with its heal.
             schedule.steps().stream()
-                    .skip(schedule.steps().indexOf(steps.get(steps.size() - 1)))
+                    .skip(schedule.steps().indexOf(steps.getLast()))
                     .filter(step -> step.faultType() == FaultType.HEAL)
                     .findFirst()
                     .ifPresent(steps::add);

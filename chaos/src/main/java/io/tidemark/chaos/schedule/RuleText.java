@@ -127,7 +127,7 @@ final class RuleText {
             }
             rule = apply(rule, call, limits, "before the last word of a rule");
         }
-        return apply(rule, calls.get(calls.size() - 1), faults, "at the end of a rule");
+        return apply(rule, calls.getLast(), faults, "at the end of a rule");
     }
 
     private static <R, T> T apply(R rule, Call call, List<Method<R, T>> methods, String place) {

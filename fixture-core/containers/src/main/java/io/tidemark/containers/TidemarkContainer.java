@@ -101,7 +101,7 @@ public final class TidemarkContainer extends GenericContainer<TidemarkContainer>
         }
         List<String> aliases = getNetworkAliases();
         // The first one is a random name of Testcontainers.
-        return aliases.get(aliases.size() - 1) + ":" + NETWORK_PORT;
+        return aliases.getLast() + ":" + NETWORK_PORT;
     }
 
     @Override

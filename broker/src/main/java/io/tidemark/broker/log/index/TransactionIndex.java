@@ -85,7 +85,7 @@ public final class TransactionIndex {
     private boolean follows(AbortedTransaction entry) {
         long above = entries.isEmpty()
                 ? baseOffset - 1
-                : entries.get(entries.size() - 1).lastOffset();
+                : entries.getLast().lastOffset();
         return entry.firstOffset() >= 0 && entry.firstOffset() <= entry.lastOffset() && entry.lastOffset() > above;
     }
 

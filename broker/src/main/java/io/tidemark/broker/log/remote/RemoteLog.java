@@ -51,7 +51,7 @@ public record RemoteLog(long startOffset, List<Span> spans) {
 
     /** Returns the offset after the last remote record, or the start offset if there is none. */
     public long endOffset() {
-        return spans.isEmpty() ? startOffset : spans.get(spans.size() - 1).endOffset();
+        return spans.isEmpty() ? startOffset : spans.getLast().endOffset();
     }
 
     /** Returns the span with an offset, and all later ones. */

@@ -30,7 +30,7 @@ record JaasEntry(String module, SortedMap<String, String> options) {
      */
     static JaasEntry parse(String configName, String text) {
         List<String> words = words(configName, text);
-        if (words.size() < 3 || !words.get(words.size() - 1).equals(";")) {
+        if (words.size() < 3 || !words.getLast().equals(";")) {
             throw malformed(configName, "it must end with a semicolon");
         }
         if (!FLAGS.contains(words.get(1).toLowerCase(Locale.ROOT))) {

@@ -143,7 +143,7 @@ final class Acquisition {
         Delivery delivery = before.acquired(memberId, lockEndMs);
         deliveries.set(firstOffset, lastOffset, delivery);
         count += lastOffset - firstOffset + 1;
-        AcquiredRange previous = acquired.isEmpty() ? null : acquired.get(acquired.size() - 1);
+        AcquiredRange previous = acquired.isEmpty() ? null : acquired.getLast();
         boolean isContinued = previous != null
                 && previous.lastOffset() + 1 == firstOffset
                 && previous.deliveryCount() == delivery.count()

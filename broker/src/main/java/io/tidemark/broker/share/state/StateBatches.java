@@ -62,7 +62,7 @@ final class StateBatches {
                 continue;
             }
             StateBatch kept = batch.between(Math.max(batch.firstOffset(), startOffset), batch.lastOffset());
-            StateBatch previous = joined.isEmpty() ? null : joined.get(joined.size() - 1);
+            StateBatch previous = joined.isEmpty() ? null : joined.getLast();
             if (previous != null && previous.lastOffset() + 1 == kept.firstOffset() && previous.hasStateOf(kept)) {
                 joined.set(joined.size() - 1, previous.between(previous.firstOffset(), kept.lastOffset()));
             } else {

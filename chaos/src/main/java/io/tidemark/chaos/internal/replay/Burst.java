@@ -253,7 +253,7 @@ public final class Burst {
     /** Sent together with the earlier input, a reply would overtake the application's record in the same topic. */
     private boolean isReply(Sent next) {
         return !input.isEmpty()
-                && followsDelivery(input.get(input.size() - 1), next)
+                && followsDelivery(input.getLast(), next)
                 && switch (cut) {
                     case AT_COMMIT -> false;
                     case AT_DELIVERY -> true;

@@ -48,7 +48,7 @@ final class EqualFaults {
         return trial.fault() == StepFaults.kill(true)
                 && trial.step().isToService()
                 && !group.isEmpty()
-                && trial.step().equals(group.get(group.size() - 1));
+                && trial.step().equals(group.getLast());
     }
 
     void onRolledBack(Step last, WorkCycle cycle) {
@@ -72,7 +72,7 @@ final class EqualFaults {
         }
         Step other = step;
         if (trial.fault() == StepFaults.kill(true)) {
-            other = group.get(group.size() - 1);
+            other = group.getLast();
         } else if (step.isToService()
                 && (kind == ClientFault.ORDERLY_STOP || (kind == ClientFault.SLOW_REQUEST && isSingle))) {
             other = group.get(0);

@@ -168,7 +168,7 @@ final class OriginalRun implements AutoCloseable {
 
     private void save(boolean followsPause) {
         long nanos = SystemTime.nanos();
-        long pauseNanos = followsPause ? nanos : moments.get(moments.size() - 1).pauseNanos();
+        long pauseNanos = followsPause ? nanos : moments.getLast().pauseNanos();
         moments.add(new Moment(nanos, cluster.clock().now(), stores.save(), pauseNanos, Optional.empty()));
         while (!SystemTime.hasPassed(TICK, nanos)) {
             LockSupport.parkNanos(TICK.toNanos());

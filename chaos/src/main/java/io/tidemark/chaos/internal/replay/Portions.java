@@ -57,7 +57,7 @@ record Portions(List<Sent> input) {
         List<Sent> reserve = new ArrayList<>();
         boolean hasPair = partitions.stream().anyMatch(records -> records.size() > 2);
         for (List<Sent> records : partitions) {
-            Sent last = records.get(records.size() - 1);
+            Sent last = records.getLast();
             List<Sent> earlier = records.subList(0, records.size() - 1);
             if (earlier.isEmpty()) {
                 continue;

@@ -199,7 +199,7 @@ final class TestReplay {
                 terms);
         Burst.Timeline timeline = new Burst.Timeline(
                 records.all,
-                moments.get(moments.size() - 1),
+                moments.getLast(),
                 new HashSet<>(),
                 new HashSet<>(),
                 (one, other) ->

@@ -17,7 +17,7 @@ record LockWait(String statement, String tables) {
     /** @param rows each has the statement first, and the tables last */
     static List<LockWait> of(List<List<String>> rows) {
         return rows.stream()
-                .map(row -> new LockWait(row.get(0), row.get(row.size() - 1)))
+                .map(row -> new LockWait(row.get(0), row.getLast()))
                 .toList();
     }
 

@@ -123,8 +123,8 @@ public record LoggedError(
         if (chain.stream().anyMatch(error -> ROUTINE.contains(error.getClass().getSimpleName()))) {
             return Optional.empty();
         }
-        if (isA(chain.get(chain.size() - 1), "org.apache.kafka.common.errors.ApiException")
-                || isA(chain.get(chain.size() - 1), "org.apache.kafka.clients.consumer.CommitFailedException")) {
+        if (isA(chain.getLast(), "org.apache.kafka.common.errors.ApiException")
+                || isA(chain.getLast(), "org.apache.kafka.clients.consumer.CommitFailedException")) {
             return line.isError() ? Optional.of(Kind.OF_KAFKA) : Optional.empty();
         }
         List<String> classes = chain.stream()

@@ -81,7 +81,7 @@ final class ConsumerCauses {
                     ? Optional.empty()
                     : Optional.of(resumed(seek, start, before));
         }
-        When written = facts.writtenAt(seek.partition(), skipped.get(skipped.size() - 1));
+        When written = facts.writtenAt(seek.partition(), skipped.getLast());
         String text = start + ", and skipped " + Words.of(skipped);
         String outOfRange = account.errors().stream()
                 .filter(seen -> seen.error() == ErrorCode.OFFSET_OUT_OF_RANGE

@@ -49,7 +49,7 @@ public record FailureTrace(String text) {
             return chain.size() == 1
                     ? ""
                     : "\nCaused by: "
-                            + Html.shortened(chain.get(chain.size() - 1).toString(), LONGEST_MESSAGE);
+                            + Html.shortened(chain.getLast().toString(), LONGEST_MESSAGE);
         } catch (RuntimeException | VirtualMachineError e) {
             return "";
         }

@@ -216,7 +216,7 @@ final class LoggedCauses {
     private static Optional<Delivery> lastOfOneClient(Stream<Delivery> deliveries) {
         List<Delivery> all = deliveries.toList();
         return all.stream().map(Delivery::clientId).distinct().count() == 1
-                ? Optional.of(all.get(all.size() - 1))
+                ? Optional.of(all.getLast())
                 : Optional.empty();
     }
 

@@ -228,7 +228,7 @@ public final class PartitionFindings {
 
     private @Nullable TimelineEvent lastOf(PartitionState partition, Kind... kinds) {
         List<TimelineEvent> all = timeline.about(partition.name(), kinds);
-        return all.isEmpty() ? null : all.get(all.size() - 1);
+        return all.isEmpty() ? null : all.getLast();
     }
 
     private String since(@Nullable TimelineEvent event) {

@@ -139,7 +139,7 @@ final class ProducerCauses {
 
     /** @param copies at least the first {@link Diagnosis#MOST_EXAMINED} of all copies, and the last */
     Cause duplicate(List<Copy> copies, long count) {
-        Copy last = copies.get(copies.size() - 1);
+        Copy last = copies.getLast();
         When when = facts.writtenAt(last.partition(), last.record());
         String text = Words.of(last.record()) + " was written " + (count == 2 ? "twice" : count + " times") + ", to "
                 + Words.listed(copies, count);

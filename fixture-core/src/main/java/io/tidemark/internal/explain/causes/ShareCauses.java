@@ -93,7 +93,7 @@ final class ShareCauses {
             if (skipped.isEmpty()) {
                 return Stream.empty();
             }
-            ReplicaRecord last = skipped.get(skipped.size() - 1);
+            ReplicaRecord last = skipped.getLast();
             return Stream.of(Cause.harm(
                             facts.writtenAt(first.partition(), last),
                             "Share group " + share.groupId() + " started at offset " + (last.offset() + 1) + " of "

@@ -179,12 +179,12 @@ final class EvidenceChart {
                         span.isOpen() ? Svg.ORANGE : Svg.HELD,
                         evidence.timeline().line(span.last()));
             }
-            if (row.get(row.size() - 1).isOpen()) {
+            if (row.getLast().isOpen()) {
                 svg.text(
                         LEFT + WIDTH + 10,
                         y + 10,
                         Svg.ORANGE,
-                        "still " + row.get(row.size() - 1).state());
+                        "still " + row.getLast().state());
             }
             y += TICKS;
         }

@@ -152,7 +152,7 @@ public final class EvidenceCollector {
         List<TimelineEvent> events = new ArrayList<>(testStart
                 .map(start -> TestTimeline.withTestStart(sentences, start.timeMs()))
                 .orElse(sentences));
-        long endMs = events.isEmpty() ? 0 : events.get(events.size() - 1).timestampMs();
+        long endMs = events.isEmpty() ? 0 : events.getLast().timestampMs();
         FailureTrace trace = FailureTrace.of(failure);
         gaps.read(
                 "the secrets in records",

@@ -116,7 +116,7 @@ record ComparedRows(String name, List<Column> columns, Map<List<String>, List<St
     private static boolean goesOn(List<String> values, boolean areNumbers) {
         String start = values.get(0);
         String before = values.get(values.size() - 2);
-        String after = values.get(values.size() - 1);
+        String after = values.getLast();
         if (start.equals(before) || values.indexOf(after) < values.size() - 1) {
             return false;
         }

@@ -54,7 +54,7 @@ final class EarlierRows implements AutoCloseable {
         if (isOver || !(message.body() instanceof ProduceRequest || message.body() instanceof OffsetCommitRequest)) {
             return;
         }
-        Map<String, ComparedRows> last = looks.get(looks.size() - 1).tables();
+        Map<String, ComparedRows> last = looks.getLast().tables();
         Map<String, ComparedRows> tables = new TreeMap<>(Databases.readOnce(sources, READ_MS));
         // An unchanged table is kept once.
         tables.replaceAll((id, table) -> table.equals(last.get(id)) ? Objects.requireNonNull(last.get(id)) : table);

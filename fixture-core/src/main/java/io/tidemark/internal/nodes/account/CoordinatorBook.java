@@ -80,7 +80,7 @@ final class CoordinatorBook {
         } else if (call.api() == ApiKey.ADD_OFFSETS_TO_TXN && request instanceof AddOffsetsToTxnRequest add) {
             owners.add(add.transactionalId());
         }
-        String owner = owners.isEmpty() ? "" : AccountKeeper.shortened(owners.get(owners.size() - 1));
+        String owner = owners.isEmpty() ? "" : AccountKeeper.shortened(owners.getLast());
         Map<TopicPartition, Long> offsets = offsetsOf(call, request);
         for (Map.Entry<TopicPartition, Long> asked : offsets.entrySet()) {
             call.client().askedCommits.put(asked.getKey(), commitOf(call, owner, asked.getKey(), asked.getValue()));

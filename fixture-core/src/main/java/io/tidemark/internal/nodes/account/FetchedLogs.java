@@ -26,7 +26,7 @@ final class FetchedLogs {
 
     void onFetch(When when, TopicPartition partition, Uuid topicId, int leaderEpoch) {
         List<Log> known = logs.get(partition);
-        Log last = known == null ? null : known.get(known.size() - 1);
+        Log last = known == null ? null : known.getLast();
         if (last == null || last.leaderEpoch() != leaderEpoch || !last.topicId().equals(topicId)) {
             List<Log> all = new ArrayList<>(known == null ? List.of() : known);
             all.add(new Log(when, topicId, leaderEpoch));

@@ -69,7 +69,7 @@ record MetricPoint(String name, double value, boolean isIncrement) {
     /** Returns the text in a field; empty if the field is missing. */
     private static String text(ByteBuffer message, int number) {
         List<ProtobufField> found = fields(message, number);
-        return found.isEmpty() ? "" : new String(found.get(found.size() - 1).bytes(), StandardCharsets.UTF_8);
+        return found.isEmpty() ? "" : new String(found.getLast().bytes(), StandardCharsets.UTF_8);
     }
 
     /** Returns the fields that have one of the numbers. */

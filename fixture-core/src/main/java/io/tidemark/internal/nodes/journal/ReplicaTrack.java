@@ -24,7 +24,7 @@ final class ReplicaTrack {
 
     private void keep(Moment moment) {
         if (!moments.isEmpty()) {
-            Moment last = moments.get(moments.size() - 1);
+            Moment last = moments.getLast();
             boolean isTurn = moment.leads() != last.leads() || moment.logEndOffset() < last.logEndOffset();
             if (!isTurn && moment.timestampMs() / intervalMs == last.timestampMs() / intervalMs) {
                 moments.set(moments.size() - 1, moment);

@@ -183,7 +183,7 @@ public final class ProcessingProof {
     private String hintOnRollbacks(GroupTrail trail, PartitionState partition) {
         long offset = trail.group().committed().getOrDefault(partition.name(), 0L);
         List<Delivery> deliveries = trail.deliveries(nameOf(partition));
-        Delivery last = deliveries.isEmpty() ? null : deliveries.get(deliveries.size() - 1);
+        Delivery last = deliveries.isEmpty() ? null : deliveries.getLast();
         long count = deliveries.stream()
                 .filter(sent -> last != null
                         && sent.clientId().equals(last.clientId())

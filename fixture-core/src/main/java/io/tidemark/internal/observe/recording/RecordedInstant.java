@@ -130,7 +130,7 @@ public final class RecordedInstant {
         long baseOffset = batches.isEmpty() ? highWatermark : batches.get(0).baseOffset();
         endOffsets.put(
                 name,
-                batches.isEmpty() ? baseOffset : batches.get(batches.size() - 1).nextOffset());
+                batches.isEmpty() ? baseOffset : batches.getLast().nextOffset());
         for (int brokerId : partition.replicas()) {
             Path folder = Files.createDirectory(
                     target.root().resolve(ClusterFolder.BROKER + brokerId).resolve(name));

@@ -43,7 +43,7 @@ record RecordedMetadata(MetadataImage image, Map<Uuid, Long> createdMs) {
             throw new IOException(
                     "retention has deleted the beginning of the metadata log; raise its limits metadata.max.retention.*");
         }
-        while (!batches.isEmpty() && batches.get(batches.size() - 1).maxTimestamp() > timeMs) {
+        while (!batches.isEmpty() && batches.getLast().maxTimestamp() > timeMs) {
             batches.remove(batches.size() - 1);
         }
         batches.removeIf(RecordBatch::isControl);

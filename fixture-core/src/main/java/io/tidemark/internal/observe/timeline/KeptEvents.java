@@ -60,7 +60,7 @@ final class KeptEvents {
     List<TimelineEvent> toList() {
         cut();
         List<TimelineEvent> all = new ArrayList<>(events);
-        long endMs = all.isEmpty() ? 0 : all.get(all.size() - 1).timestampMs();
+        long endMs = all.isEmpty() ? 0 : all.getLast().timestampMs();
         warnings.forEach(text -> all.add(new TimelineEvent(endMs, Kind.WARNING, SUBJECT, text, Mark.GAP)));
         if (!missing.isEmpty()) {
             String kinds = missing.entrySet().stream()

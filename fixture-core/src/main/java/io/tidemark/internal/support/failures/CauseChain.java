@@ -35,6 +35,6 @@ public final class CauseChain {
     /** Returns the last cause of an error, or the error itself if it has none. */
     public static Throwable rootOf(Throwable error) {
         List<Throwable> chain = of(error);
-        return chain.get(chain.size() - 1);
+        return chain.getLast();
     }
 }

@@ -22,7 +22,7 @@ public final class Parameters {
     public static Map<String, String> last(@Nullable String encoded) {
         Map<String, String> last = new HashMap<>();
         all(encoded, text -> URLDecoder.decode(text, StandardCharsets.UTF_8))
-                .forEach((name, values) -> last.put(name, values.get(values.size() - 1)));
+                .forEach((name, values) -> last.put(name, values.getLast()));
         return last;
     }
 

@@ -181,7 +181,7 @@ public final class SpringBeans implements Application {
     }
 
     private static Class<?> classOf(List<Object> layers) {
-        return ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(layers.get(layers.size() - 1)));
+        return ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(layers.getLast()));
     }
 
     /** Returns an empty name for a class with several {@code @KafkaHandler} methods, and for a listener without annotations. */

@@ -48,7 +48,7 @@ record RequestFacts(List<TopicPart> parts, Set<String> groups, Set<String> trans
 
             @Override
             public void partition(int partition) {
-                parts.get(parts.size() - 1).partitions().add(partition);
+                parts.getLast().partitions().add(partition);
             }
 
             @Override

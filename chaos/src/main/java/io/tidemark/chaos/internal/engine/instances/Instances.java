@@ -152,7 +152,7 @@ public final class Instances implements AutoCloseable {
     }
 
     public int stages() {
-        return slots.isEmpty() ? 0 : slots.get(slots.size() - 1).stage + 1;
+        return slots.isEmpty() ? 0 : slots.getLast().stage + 1;
     }
 
     public List<Integer> instancesOf(int stage) {

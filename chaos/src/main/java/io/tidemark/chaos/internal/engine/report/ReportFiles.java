@@ -26,7 +26,7 @@ public final class ReportFiles {
                 .filter(frame ->
                         frame.getModuleName() == null || !frame.getModuleName().equals("java.base"))
                 .reduce((inner, outer) -> outer)
-                .orElse(stack.get(stack.size() - 1));
+                .orElse(stack.getLast());
         return test.getClassName().replace('$', '.') + "." + test.getMethodName();
     }
 

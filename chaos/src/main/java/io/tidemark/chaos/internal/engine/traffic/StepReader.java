@@ -175,7 +175,7 @@ final class StepReader {
                             partition,
                             batches.get(0).baseOffset(),
                             batches.get(0).lastOffset(),
-                            batches.get(batches.size() - 1).lastOffset()));
+                            batches.getLast().lastOffset()));
         } catch (CorruptBatchException e) {
             // A test has damaged the log. The application gets these bytes and has to deal with them.
             return Optional.of(new Journal.Delivery(partition, -1, Long.MAX_VALUE, -1));

@@ -62,7 +62,7 @@ public record Observation(
             }
             long aroundMs = outputs.isEmpty()
                     ? passing.map(OffsetCommit::timestampMs).orElse(-1L)
-                    : outputs.get(outputs.size() - 1).timestampMs();
+                    : outputs.getLast().timestampMs();
             events.stream()
                     .filter(event -> aroundMs >= 0 && Math.abs(event.timestampMs() - aroundMs) <= AROUND_MS)
                     .sorted(Comparator.comparingLong(event -> Math.abs(event.timestampMs() - aroundMs)))

@@ -121,7 +121,7 @@ final class RedisStore implements Store {
     private static List<String> shortest(Set<String> sorted) {
         List<String> kept = new ArrayList<>();
         for (String prefix : sorted) {
-            if (kept.isEmpty() || !prefix.startsWith(kept.get(kept.size() - 1))) {
+            if (kept.isEmpty() || !prefix.startsWith(kept.getLast())) {
                 kept.add(prefix);
             }
         }

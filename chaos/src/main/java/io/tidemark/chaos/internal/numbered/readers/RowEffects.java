@@ -35,7 +35,7 @@ final class RowEffects {
     private static boolean isSecret(Table table, String column, List<String> row) {
         return switch (column) {
             case "key" -> false;
-            case "field" -> row.get(row.size() - 1).isEmpty() && SecretRule.hidesUnder(table.name());
+            case "field" -> row.getLast().isEmpty() && SecretRule.hidesUnder(table.name());
             default -> SecretRule.hidesField(column);
         };
     }

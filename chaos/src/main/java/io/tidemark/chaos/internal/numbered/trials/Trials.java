@@ -140,7 +140,7 @@ public final class Trials implements TrialLoop.RunSequence {
             TrialLoop.run(() -> last == null ? Optional.of(open(trial, false, false)) : repetition());
             last = null;
             List<TrialResult> results = run.coverage.trials();
-            Outcome outcome = results.get(results.size() - 1).outcome();
+            Outcome outcome = results.getLast().outcome();
             boolean isLeading = failed.leading().contains(run.output.hide(trial.name()));
             if (isLeading || (outcome == Outcome.HARMED && !outcomes.contains(outcome))) {
                 run.tell("[" + trial.shortName() + "] failed last time, and "

@@ -47,7 +47,7 @@ public record Baseline(
     }
 
     public Snapshot last() {
-        return snapshots.get(snapshots.size() - 1);
+        return snapshots.getLast();
     }
 
     /** Returns true if a table that no statement names was found only after the first batch had begun. */
@@ -63,7 +63,7 @@ public record Baseline(
      * were known before, so that batch does not show what an input adds to each of them.
      */
     public static boolean hasLateRows(List<Snapshot> snapshots) {
-        Snapshot last = snapshots.get(snapshots.size() - 1);
+        Snapshot last = snapshots.getLast();
         return last.places().values().stream().anyMatch(place -> {
             Place first = snapshots.get(0).stateOf(place);
             return first.size() == place.size()

@@ -347,7 +347,7 @@ public final class EntryDifferences {
                 } else {
                     add(second, Guarantee.CHANGED, Form.OTHER_ORDER, second.shown() + " comes before " + first.shown());
                 }
-            } else if (first.replacesState() && ofFirst.get(ofFirst.size() - 1) > ofSecond.get(ofSecond.size() - 1)) {
+            } else if (first.replacesState() && ofFirst.getLast() > ofSecond.getLast()) {
                 add(
                         templates.get(pair.get(0)),
                         Guarantee.CHANGED,

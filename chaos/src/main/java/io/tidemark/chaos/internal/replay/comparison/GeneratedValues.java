@@ -203,7 +203,7 @@ public final class GeneratedValues {
         List<Set<String>> inTurn = new ArrayList<>(byRun(slot));
         Collections.rotate(inTurn, 1);
         inTurn.removeIf(Set::isEmpty);
-        return greatestOf(inTurn.get(inTurn.size() - 1)).compareTo(greatestOf(inTurn.get(0))) <= 0;
+        return greatestOf(inTurn.getLast()).compareTo(greatestOf(inTurn.get(0))) <= 0;
     }
 
     private static BigInteger greatestOf(Set<String> numbers) {

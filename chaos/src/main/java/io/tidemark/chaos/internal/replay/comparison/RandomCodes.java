@@ -84,7 +84,7 @@ final class RandomCodes {
     /** Returns the end of a code from its last sign on, as {@code /pay} in a path; the whole code if that is short. */
     private static String lastWordOf(String code) {
         List<String> words = Tokens.of(code);
-        String last = words.get(words.size() - 1);
+        String last = words.getLast();
         return last.length() < 2 || words.size() < 2 ? code : words.get(words.size() - 2) + last;
     }
 

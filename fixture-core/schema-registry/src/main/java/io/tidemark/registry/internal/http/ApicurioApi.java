@@ -93,7 +93,7 @@ record ApicurioApi(SchemaStore store) {
         List<SchemaVersion> versions = store.state().versions(subject, true);
         String number = Json.at(body, "/firstVersion/version").textOr("latest");
         if (call.parameter("ifExists").equals("CREATE_VERSION") && number.equals("latest") && !versions.isEmpty()) {
-            number = String.valueOf(versions.get(versions.size() - 1).version() + 1);
+            number = String.valueOf(versions.getLast().version() + 1);
         } else if (!call.parameter("ifExists").endsWith("CREATE_VERSION") && !versions.isEmpty()) {
             throw RegistryError.INCOMPATIBLE.exception(
                     "Artifact [" + subject + "] exists; add ifExists=FIND_OR_CREATE_VERSION");

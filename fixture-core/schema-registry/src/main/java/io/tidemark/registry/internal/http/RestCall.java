@@ -63,7 +63,7 @@ record RestCall(String method, List<String> path, Map<String, List<String>> quer
 
     String parameter(String name, String ifMissing) {
         List<String> values = parameters(name);
-        return values.isEmpty() ? ifMissing : values.get(values.size() - 1);
+        return values.isEmpty() ? ifMissing : values.getLast();
     }
 
     List<String> parameters(String name) {

@@ -139,7 +139,7 @@ public final class RegistryState {
         List<SchemaVersion> versions = versions(subject, false);
         return versions.isEmpty()
                 ? Contract.NONE
-                : stored(versions.get(versions.size() - 1)).contract();
+                : stored(versions.getLast()).contract();
     }
 
     /** Returns the first version that has a GUID, or else the first whose schema alone has it. */

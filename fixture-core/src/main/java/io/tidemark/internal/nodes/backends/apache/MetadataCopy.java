@@ -192,7 +192,7 @@ final class MetadataCopy {
             throw new IOException("The metadata log in [" + folder + "] begins at offset " + segments.get(0)
                     + ", but there is no snapshot of the records before it");
         }
-        SnapshotId newest = snapshots.get(snapshots.size() - 1);
+        SnapshotId newest = snapshots.getLast();
         MetadataImage image = new SnapshotReader(disk, SnapshotFiles.of(folder, newest))
                 .read(newest)
                 .image();

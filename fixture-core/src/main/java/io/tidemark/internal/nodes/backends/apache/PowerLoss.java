@@ -69,7 +69,7 @@ final class PowerLoss {
     private void cut(Path segment, long recoveryPoint, FlushPolicy policy) throws IOException {
         List<RecordBatch> batches = new ArrayList<>();
         RecordBatches.of(Unpooled.wrappedBuffer(Files.readAllBytes(segment))).forEach(batches::add);
-        long endOffset = batches.isEmpty() ? 0 : batches.get(batches.size() - 1).nextOffset();
+        long endOffset = batches.isEmpty() ? 0 : batches.getLast().nextOffset();
         long flushedBelow = policy.flushedBelow(recoveryPoint, endOffset);
         long forced = batches.stream()
                 .filter(batch -> batch.nextOffset() <= flushedBelow)

@@ -76,7 +76,7 @@ public final class RunningProgram {
         // Java closes the pipe of a process at its exit, so a child that logs its shutdown would die of SIGPIPE.
         tool("cat").ifPresent(cat -> builders.add(new ProcessBuilder(cat.getPath()).redirectError(Redirect.DISCARD)));
         List<Process> started = ProcessBuilder.startPipeline(builders);
-        return new RunningProgram(command.get(0), started.get(0), started.get(started.size() - 1), null, log)
+        return new RunningProgram(command.get(0), started.get(0), started.getLast(), null, log)
                 .watched(setsid.isPresent());
     }
 
