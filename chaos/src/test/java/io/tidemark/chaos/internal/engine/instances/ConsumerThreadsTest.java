@@ -56,10 +56,10 @@ class ConsumerThreadsTest {
     }
 
     @Test
-    void threadThatSleepsIsNeitherGoneNorRetrying() {
+    void threadThatSleepsIsNotGone() {
         frames = List.of("java.lang.Thread#sleep");
 
-        assertThat(Stream.of(consumers.areGone(), consumers.areRetrying())).containsOnly(false);
+        assertThat(consumers.areGone()).isFalse();
     }
 
     @Test
@@ -69,13 +69,6 @@ class ConsumerThreadsTest {
 
         frames = List.of("java.util.concurrent.ScheduledThreadPoolExecutor$DelayedWorkQueue#take", IDLE);
         assertThat(consumers.areGone()).isFalse();
-    }
-
-    @Test
-    void batchInSpringsErrorHandlerIsRetried() {
-        frames = List.of(POLL, "org.springframework.kafka.listener.ErrorHandlingUtils#retryBatch");
-
-        assertThat(consumers.areRetrying()).isTrue();
     }
 
     @Test
