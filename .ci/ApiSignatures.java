@@ -97,8 +97,8 @@ final class ApiSignatures {
                 !method.flags().has(AccessFlag.ABSTRACT) && !isPromised(method.methodType(), method, api);
             default -> part instanceof SourceFileAttribute;
         });
-        ClassTransform signatures = ClassTransform.transformingMethods(
-                MethodTransform.dropping(part -> part instanceof CodeModel || part instanceof MethodParametersAttribute));
+        ClassTransform signatures = ClassTransform.transformingMethods(MethodTransform.dropping(
+                part -> part instanceof CodeModel || part instanceof MethodParametersAttribute));
         return ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL)
                 .transformClass(type, members.andThen(signatures));
     }

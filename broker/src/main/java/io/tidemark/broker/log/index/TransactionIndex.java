@@ -83,9 +83,7 @@ public final class TransactionIndex {
     }
 
     private boolean follows(AbortedTransaction entry) {
-        long above = entries.isEmpty()
-                ? baseOffset - 1
-                : entries.getLast().lastOffset();
+        long above = entries.isEmpty() ? baseOffset - 1 : entries.getLast().lastOffset();
         return entry.firstOffset() >= 0 && entry.firstOffset() <= entry.lastOffset() && entry.lastOffset() > above;
     }
 

@@ -48,8 +48,7 @@ public record FailureTrace(String text) {
             List<Throwable> chain = CauseChain.of(failure);
             return chain.size() == 1
                     ? ""
-                    : "\nCaused by: "
-                            + Html.shortened(chain.getLast().toString(), LONGEST_MESSAGE);
+                    : "\nCaused by: " + Html.shortened(chain.getLast().toString(), LONGEST_MESSAGE);
         } catch (RuntimeException | VirtualMachineError e) {
             return "";
         }

@@ -128,9 +128,7 @@ public final class RecordedInstant {
                             + " offsets were deleted, compacted or lost before the recording ended");
         }
         long baseOffset = batches.isEmpty() ? highWatermark : batches.get(0).baseOffset();
-        endOffsets.put(
-                name,
-                batches.isEmpty() ? baseOffset : batches.getLast().nextOffset());
+        endOffsets.put(name, batches.isEmpty() ? baseOffset : batches.getLast().nextOffset());
         for (int brokerId : partition.replicas()) {
             Path folder = Files.createDirectory(
                     target.root().resolve(ClusterFolder.BROKER + brokerId).resolve(name));

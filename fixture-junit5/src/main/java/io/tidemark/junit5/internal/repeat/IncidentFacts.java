@@ -33,8 +33,8 @@ final class IncidentFacts {
                         findings.stream().map(finding -> sentenceOf(finding, rows)), ownSeeks(hit, result.account()))
                 .distinct()
                 .toList();
-        StringJoiner text =
-                new StringJoiner(" ").add("The clients were held up for " + seconds(hit.stallMs(result.account())) + ".");
+        StringJoiner text = new StringJoiner(" ")
+                .add("The clients were held up for " + seconds(hit.stallMs(result.account())) + ".");
         seen.stream().limit(MOST_FINDINGS).forEachOrdered(text::add);
         if (seen.size() > MOST_FINDINGS) {
             text.add("There are " + (seen.size() - MOST_FINDINGS) + " more such facts.");

@@ -259,8 +259,7 @@ final class IncidentTrial implements AutoCloseable {
                 struck,
                 attempt.found(),
                 attempt.silence(),
-                IncidentFacts.of(hit, audit.start()) + " "
-                        + IncidentFacts.ofAudit(hit, result, findings, rows));
+                IncidentFacts.of(hit, audit.start()) + " " + IncidentFacts.ofAudit(hit, result, findings, rows));
     }
 
     private boolean hasOwnFaults() {

@@ -137,9 +137,7 @@ public final class RegistryState {
     /** Returns the contract of the latest version, which a new one inherits. */
     Contract latestContract(String subject) {
         List<SchemaVersion> versions = versions(subject, false);
-        return versions.isEmpty()
-                ? Contract.NONE
-                : stored(versions.getLast()).contract();
+        return versions.isEmpty() ? Contract.NONE : stored(versions.getLast()).contract();
     }
 
     /** Returns the first version that has a GUID, or else the first whose schema alone has it. */
