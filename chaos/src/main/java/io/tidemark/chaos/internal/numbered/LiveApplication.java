@@ -34,7 +34,6 @@ final class LiveApplication implements ApplicationUnderTest {
             Description test,
             Traffic traffic,
             Instances instances,
-            InstanceEnds ends,
             SeededInput input,
             InputFates fates,
             Time time,
@@ -43,7 +42,7 @@ final class LiveApplication implements ApplicationUnderTest {
         this.test = test;
         this.traffic = traffic;
         this.instances = instances;
-        this.ends = ends;
+        this.ends = new InstanceEnds(test, traffic, instances, output);
         this.input = input;
         this.fates = fates;
         this.time = time;

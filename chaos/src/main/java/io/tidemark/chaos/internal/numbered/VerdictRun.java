@@ -76,7 +76,6 @@ public final class VerdictRun implements AutoCloseable {
         gateways.intercept(traffic);
         this.output = new RunOutput(() -> ClusterSecrets.of(test.cluster()));
         this.logged = new LoggedExceptions(instances);
-        this.ends = new InstanceEnds(test, traffic, instances, output);
         this.progress = new Progress("ExactlyOnce", traffic::joining, output::print);
         progress.beSparing();
         this.waits = new SupervisedWaits(this::supervise);
@@ -85,7 +84,8 @@ public final class VerdictRun implements AutoCloseable {
             test.stages().forEach(stage -> instances.add(stage.instances(), stage.factory()));
             this.input = new SeededInput(test, traffic, instances);
             this.fates = new InputFates(test, traffic.topics(), input, waits, checks);
-            this.application = new LiveApplication(test, traffic, instances, ends, input, fates, waits, output, logged);
+            this.application = new LiveApplication(test, traffic, instances, input, fates, waits, output, logged);
+            this.ends = application.ends;
             RunState.Terms terms = new RunState.Terms(
                     test.policy(),
                     test.selection(),
