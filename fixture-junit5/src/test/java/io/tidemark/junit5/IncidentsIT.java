@@ -23,6 +23,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -96,6 +97,27 @@ class IncidentsIT {
                 .hasMessageFindingMatch("The clients were held up for \\d+\\.\\d s")
                 .hasMessageContainingAll("has seen no harm", "correct the test", "@Incidents({})");
         assertThat(toldBy(run)).contains("refused FAILED");
+    }
+
+    abstract static class WithNestedTest extends BillingSuite {
+        WithNestedTest() {
+            super(NO_RETRIES);
+        }
+
+        @Nested
+        class Inner {
+            @Test
+            void bills() throws Exception {
+                bill().get();
+            }
+        }
+    }
+
+    static class Heir extends WithNestedTest {}
+
+    @Test
+    void commandForAnInheritedNestedTestNamesTheHeir() {
+        run(Incident.REFUSED, Heir.class).failedAt("bills", "-Dit.test='IncidentsIT$Heir' -Dtidemark.chaos=refused");
     }
 
     static class FailsOnce extends BillingSuite {

@@ -67,7 +67,7 @@ final class OutputCauses {
                                                         + " only "
                                                         + account.now().msUntil(sent.when())
                                                         + " ms after the test had failed. Make the test wait for the result,"
-                                                        + " with eventually() or Awaitility")
+                                                        + " with whenProcessed, or for a record with eventually() or Awaitility")
                                         .in(write.partition().topic())))
                         .findFirst())
                 .stream();

@@ -131,7 +131,8 @@ public final class RunProperties {
     }
 
     private static String advice(String name) {
-        return oneTypoFrom(name)
+        // The manual calls the values of these two settings incidents and habits.
+        return oneTypoFrom(name.replace("incidents", "chaos").replace("habits", "manners"))
                 .or(() -> NAMES.stream()
                         .filter(known -> known.startsWith(name) || name.startsWith(known))
                         .findFirst())

@@ -100,10 +100,10 @@ class RunPropertiesTest {
                 .message()
                 .hasLineCount(3)
                 .contains(
-                        "Tidemark refuses [Tidemark.Incidents]",
+                        "Tidemark refuses [Tidemark.Incidents], which is no setting of a test run. Remove it, or use one of "
+                                + RunProperties.NAMES,
                         "[tidemark.evidence.dir], which is no setting of a test run. Did you mean [tidemark.evidence.directory]?",
-                        "[tidemark.incidents], which is no setting of a test run. Remove it, or use one of "
-                                + RunProperties.NAMES);
+                        "[tidemark.incidents], which is no setting of a test run. Did you mean [tidemark.chaos]?");
     }
 
     @Test

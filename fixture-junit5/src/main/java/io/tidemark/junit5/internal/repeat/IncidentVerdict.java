@@ -8,11 +8,13 @@ import io.tidemark.junit5.internal.manners.TestFindings;
 import io.tidemark.settings.Incident;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
  * Collects what the attempts of one test have shown, and repeats a test that has passed with further incidents. No repetition takes a
@@ -46,11 +48,19 @@ final class IncidentVerdict {
         return name;
     }
 
-    /** Returns the options of Maven that run this test alone with an incident. */
+    /** Returns the options of Maven that run this test with an incident. Maven finds an inherited nested class only through its heir. */
     String commandFor(Incident incident) {
-        String type = repetitions.test().getRequiredTestClass().getName();
-        String test = type.substring(type.lastIndexOf('.') + 1) + "#"
-                + repetitions.test().getRequiredTestMethod().getName();
+        ExtensionContext context = repetitions.test();
+        String own = context.getRequiredTestClass().getName();
+        String outermost = Stream.iterate(
+                        context, Objects::nonNull, inner -> inner.getParent().orElse(null))
+                .flatMap(each -> each.getTestClass().stream())
+                .map(Class::getName)
+                .reduce(own, (_, outer) -> outer);
+        boolean isInherited = !own.equals(outermost) && !own.startsWith(outermost + "$");
+        String type = isInherited ? outermost : own;
+        String test = type.substring(type.lastIndexOf('.') + 1)
+                + (isInherited ? "" : "#" + context.getRequiredTestMethod().getName());
         return (type.matches(".*IT(Case)?(\\$.*)?") ? "-Dit.test=" : "-Dtest=")
                 + (test.contains("$") ? "'" + test + "'" : test) + " -D" + Incident.PROPERTY + "=" + incident;
     }
