@@ -321,11 +321,11 @@ public final class Gateway {
         } else if (answer instanceof StreamsGroupHeartbeatResponse alive && alive.memberEpoch() > 0) {
             join(clientId, subject, alive.memberId(), ApiKey.STREAMS_GROUP_HEARTBEAT);
         } else if (answer instanceof InitProducerIdResponse producer && producer.errorCode() == 0) {
-            all.transactions().onEpoch(this, subject, producer.producerId(), producer.producerEpoch());
+            all.transactions().onEpoch(this, clientId, subject, producer.producerId(), producer.producerEpoch());
         } else if (answer instanceof EndTxnResponse ended && ended.errorCode() == 0 && ended.producerId() >= 0) {
-            all.transactions().onEpoch(this, subject, ended.producerId(), ended.producerEpoch());
+            all.transactions().onEpoch(this, clientId, subject, ended.producerId(), ended.producerEpoch());
         } else if (answer instanceof EndTxnResponse ended && ended.errorCode() == 0) {
-            all.transactions().onEnd(this, subject);
+            all.transactions().onEnd(this, clientId, subject);
         }
     }
 

@@ -11,7 +11,8 @@ import java.util.function.IntPredicate;
 /**
  * Decides what becomes of the transactions of a killed instance. An instance may be down for as long as Kafka's default
  * transaction timeout, so a transaction with at most that timeout is aborted at once. One with a longer timeout stays open
- * until a successor commits or fences it, as a two-phase commit does, or has abandoned it. Used on the loop of {@link Gateways}.
+ * until a successor commits or fences it, as a two-phase commit does, or has abandoned it. A transaction with a short timeout is also
+ * aborted early if a running instance has closed its producer and started another. Used on the loop of {@link Gateways}.
  */
 public final class OpenTransactions {
     private static final int LONGEST_DOWNTIME_MS = 60_000;
@@ -23,7 +24,11 @@ public final class OpenTransactions {
     private final Map<String, Integer> timeoutsMs = new HashMap<>();
     private final Map<String, Owner> owners = new HashMap<>();
 
-    private record Owner(Gateway gateway, long producerId, short producerEpoch) {}
+    private record Owner(Gateway gateway, String clientId, long producerId, short producerEpoch) {
+        boolean hasClosed() {
+            return gateway.closedNanos(clientId::equals, false).isPresent();
+        }
+    }
 
     OpenTransactions(Gateways gateways) {
         this.gateways = gateways;
@@ -40,39 +45,43 @@ public final class OpenTransactions {
             timeoutsMs.put(id, request.transactionTimeoutMs());
             gateways.schedule(RESUMPTION, () -> {
                 if (!gateway.isCut()) {
-                    abort(
-                            (any, owner) -> owner.isCut() && owner.instance() == gateway.instance(),
-                            gateways.newCleanup());
+                    abort((left, owner) -> isSucceededBy(gateway, id, left, owner), gateways.newCleanup());
                 }
             });
         }
     }
 
+    private boolean isSucceededBy(Gateway successor, String successorId, String id, Owner owner) {
+        return owner.gateway() == successor
+                ? !id.equals(successorId) && !isLong(id) && owner.hasClosed()
+                : owner.gateway().isCut() && owner.gateway().instance() == successor.instance();
+    }
+
     /** Records that a producer has got an epoch, which fences earlier ones. */
-    void onEpoch(Gateway gateway, String transactionalId, long producerId, short producerEpoch) {
-        owners.put(transactionalId, new Owner(gateway, producerId, producerEpoch));
+    void onEpoch(Gateway gateway, String clientId, String transactionalId, long producerId, short producerEpoch) {
+        owners.put(transactionalId, new Owner(gateway, clientId, producerId, producerEpoch));
     }
 
     /** Records that a transaction has ended without a new epoch. An instance that has resumed it owns its producer now. */
-    void onEnd(Gateway gateway, String transactionalId) {
+    void onEnd(Gateway gateway, String clientId, String transactionalId) {
         owners.computeIfPresent(
-                transactionalId, (id, before) -> new Owner(gateway, before.producerId(), before.producerEpoch()));
+                transactionalId, (_, before) -> new Owner(gateway, clientId, before.producerId(), before.producerEpoch()));
     }
 
     void timeOut(Gateway killed, SessionCleanup cleanup) {
-        abort((id, owner) -> owner == killed && !isLong(id), cleanup);
+        abort((id, owner) -> owner.gateway() == killed && !isLong(id), cleanup);
     }
 
     /** Aborts what these instances have left open when they were killed, because nobody will resume it. */
     public CompletableFuture<Void> abandon(IntPredicate instances) {
         SessionCleanup cleanup = gateways.newCleanup();
-        abort((id, owner) -> owner.isCut() && instances.test(owner.instance()), cleanup);
+        abort((_, owner) -> owner.gateway().isCut() && instances.test(owner.gateway().instance()), cleanup);
         return cleanup.answered();
     }
 
-    private void abort(BiPredicate<String, Gateway> which, SessionCleanup cleanup) {
+    private void abort(BiPredicate<String, Owner> which, SessionCleanup cleanup) {
         Map.copyOf(owners).forEach((id, owner) -> {
-            if (which.test(id, owner.gateway())) {
+            if (which.test(id, owner)) {
                 owners.remove(id);
                 cleanup.abort(id, owner.producerId(), owner.producerEpoch());
             }
