@@ -177,12 +177,23 @@ record Doubts(Place place) {
      * @param hasSign true if more than its name suggests that the value does not matter
      */
     Doubt ofUnequalRepeat(String path, boolean hasSign) {
+        return ofUnequalRepeat(path, hasSign, "To keep an id equal in each attempt, derive it from the input.");
+    }
+
+    /** For a repeat that the test has allowed, with another time. */
+    Doubt ofRepeatedTime(String path) {
+        return ofUnequalRepeat(
+                path,
+                true,
+                "To keep a time equal in each attempt, take it from the input, such as the timestamp of the record.");
+    }
+
+    private Doubt ofUnequalRepeat(String path, boolean hasSign, String advice) {
         return mayBeLog()
                 ? ofLog()
                 : new Doubt(
                         "repeats " + place.where() + " with another " + path,
-                        "To keep an id equal in each attempt, derive it from the input. Can the receivers recognize a repeat although its "
-                                + path + " differs?",
+                        advice + " Can the receivers recognize a repeat although its " + path + " differs?",
                         hasSign || Names.isOfAnAttempt(path) || isBookkeeping(path),
                         true);
     }

@@ -172,7 +172,7 @@ final class TwinComparison {
                         .toList();
         if (rule.allowsRepeats()) {
             otherIds.forEach(name -> askAboutRepeat("header " + name));
-            otherTimes.forEach(this::askAboutRepeat);
+            otherTimes.forEach(this::askAboutTime);
         }
         if (!rule.allowsRepeats() && isOneMore) {
             onForbiddenRepeat(
@@ -207,16 +207,20 @@ final class TwinComparison {
             Predicate<String> matters = name -> (key.isEmpty() && header.isEmpty()) || !Doubts.describesAttempt(name);
             differing.stream().filter(matters.and(path -> key.isPresent())).forEach(this::askAboutRepeat);
             otherIds.stream().filter(matters).forEach(name -> askAboutRepeat("header " + name));
-            otherTimes.stream().filter(path -> header.isEmpty()).forEach(this::askAboutRepeat);
+            otherTimes.stream().filter(path -> header.isEmpty()).forEach(this::askAboutTime);
         }
     }
 
     private void askAboutRepeat(String path) {
-        add(
-                Damage.UNEXPECTED,
-                path,
-                left() + ", and a later one has another " + path,
-                doubts.ofUnequalRepeat(path, true));
+        askAboutRepeat(path, doubts.ofUnequalRepeat(path, true));
+    }
+
+    private void askAboutTime(String path) {
+        askAboutRepeat(path, doubts.ofRepeatedTime(path));
+    }
+
+    private void askAboutRepeat(String path, Doubt doubt) {
+        add(Damage.UNEXPECTED, path, left() + ", and a later one has another " + path, doubt);
     }
 
     /** Returns true if both requests have the same idempotency key, in a field or in a header. */

@@ -264,6 +264,7 @@ class ExactValuesTest extends Scripted {
 
         assertThat(findings()).isEmpty();
         assertThat(differences()).containsExactly(OTHER_TIME);
+        assertThat(questions().getFirst().text()).startsWith("To keep a time equal");
         allowing(OTHER_TIME);
         assertThat(differences()).isEmpty();
     }
