@@ -17,7 +17,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 /**
  * A program that writes a line to a file for each record. With {@code commit-last} it skips records that are already in
  * the file and commits after writing, which is correct. With {@code commit-first} it commits before writing, which
- * loses records. So does {@code mark-first}, which notes a record in a second file, works, and then writes it.
+ * loses records. So does {@code mark-first}, which notes a record in a second file, works, and then writes it. With
+ * {@code crash-once} it is correct, but fails at its first start.
  */
 final class FileBilling {
     private static final long WORK_MS = 20;
@@ -29,6 +30,11 @@ final class FileBilling {
         Path file = Path.of(arguments[3]);
         boolean commitsFirst = arguments[4].equals("commit-first");
         boolean marksFirst = arguments[4].equals("mark-first");
+        Path crashed = file.resolveSibling("crashed");
+        if (arguments[4].equals("crash-once") && Files.notExists(crashed)) {
+            Files.createFile(crashed);
+            throw new IllegalStateException("no price list");
+        }
         Path seen = marksFirst ? file.resolveSibling("seen") : file;
         Set<String> written = new HashSet<>(Files.readAllLines(seen));
         Map<String, Object> settings = Map.of(

@@ -50,6 +50,16 @@ class ProcessPipelineIT {
     }
 
     @Test
+    @Tag("long")
+    void programThatCrashesBeforeTheFirstFaultDoesNotHold() throws Exception {
+        ExactlyOnceVerdict verdict = run("crash-once");
+
+        assertThat(verdict.conclusion()).as(verdict.report()).isEqualTo(Conclusion.SHOWN_NOTHING);
+        assertThat(verdict.report().replaceAll("\\s+", " "))
+                .contains("instance 0 has ended before the first fault", "no price list");
+    }
+
+    @Test
     void programThatDoesNotRunIsNamedWithWhatItPrinted() {
         assertThatThrownBy(() -> run("commit-last", "no such folder/bills"))
                 .isInstanceOf(IllegalStateException.class)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.Application.Life;
+import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -99,6 +100,39 @@ class SilentInstanceIT extends Bookshop {
         });
 
         assertAsksAboutTheRestart(verdict);
+    }
+
+    @Test
+    @Tag("long")
+    void instanceThatSetsAllInputAsideAfterAFaultIsAskedAbout() throws Exception {
+        cluster.createTopic("orders.DLT", settings -> {});
+        test.to("bills")
+                .atLeastOnce()
+                .only(ClientFault.FAILED_SEND, ClientFault.LOSE_ANSWER, ClientFault.SLOW_REQUEST)
+                .allowing("dead letters in orders.DLT")
+                .patience(PATIENCE);
+
+        ExactlyOnceVerdict verdict = test.pipeline(
+                        1, instance -> new Application(instance, SilentInstanceIT::setAsideFromTheFirstError))
+                .verdict();
+
+        assertAsksAboutTheRestart(verdict);
+        assertThat(verdict.questions().getFirst().seen()).contains("set all input aside");
+    }
+
+    private static void setAsideFromTheFirstError(Life started) throws Exception {
+        var consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
+        var producer = started.producer(Map.of());
+        boolean hasFailed = false;
+        while (!started.isOver()) {
+            for (var order : started.poll(consumer)) {
+                hasFailed = hasFailed || catchThrowable(() -> send(producer, "bills", order)) != null;
+                if (hasFailed) {
+                    send(producer, "orders.DLT", order);
+                }
+            }
+            consumer.commitSync();
+        }
     }
 
     @Test
