@@ -76,10 +76,10 @@ class DefaultVerdictIT {
         test.kills(1).pipeline(1, instance -> {
             Trap start = new Trap();
             return new Application(instance, started -> {
-                if (start.isFirst()) {
-                    RightPipelines.plainTransactionalLoop().live(started);
+                if (!start.isFirst()) {
+                    throw new AssertionError("The thread ends after its first error");
                 }
-                WrongPipelines.awaitTrue(started::isOver);
+                RightPipelines.plainTransactionalLoop().live(started);
             });
         });
 

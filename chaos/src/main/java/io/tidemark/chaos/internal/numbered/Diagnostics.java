@@ -14,7 +14,7 @@ record Diagnostics(LiveApplication live) {
     Set<Fact> diagnose() {
         return Map.of(
                         Fact.DISTURBED, live.instances.hasDisturbed(),
-                        Fact.FINISHED, live.instances.hasFinishedJob(),
+                        Fact.FINISHED, live.ends.mayHaveEnded(),
                         Fact.UNRESPONSIVE, isUnresponsive())
                 .entrySet()
                 .stream()

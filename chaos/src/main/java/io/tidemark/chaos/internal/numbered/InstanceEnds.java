@@ -1,25 +1,30 @@
 package io.tidemark.chaos.internal.numbered;
 
 import io.tidemark.ClusterInternals;
+import io.tidemark.chaos.internal.engine.instances.EndRule;
 import io.tidemark.chaos.internal.engine.instances.Instances;
 import io.tidemark.chaos.internal.engine.instances.LastErrors;
 import io.tidemark.chaos.internal.engine.instances.StartedInstance;
 import io.tidemark.chaos.internal.engine.report.RunOutput;
 import io.tidemark.chaos.internal.engine.result.Coverage;
+import io.tidemark.chaos.internal.engine.result.Question;
 import io.tidemark.chaos.internal.engine.run.Program.Crash;
 import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.engine.traffic.Traffic;
 import io.tidemark.chaos.internal.engine.waiting.Timeouts;
-import io.tidemark.chaos.internal.numbered.EndSigns.State;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.chaos.internal.time.Time;
 import io.tidemark.internal.observe.timeline.FaultLog;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * Restarts the instances of a verdict that have ended by themselves, and reports each end. One before the first fault fails the verdict,
@@ -45,21 +50,43 @@ final class InstanceEnds implements AutoCloseable {
     private long lookNanos = startNanos - Timing.REACTION.toNanos();
     private long notedNanos = startNanos;
     private boolean hasTrials;
+    /** True if an instance has ended like a job, but a peer has shown that the application is none. */
+    private boolean isService;
     /** Follows "has ended" in the report. */
     private String when = "";
 
-    /**
-     * @param isCertain true if an exception or an exit code shows a crash
-     * @param hasCaughtUp see {@link EndSigns#hasCaughtUp}
-     */
+    private enum Kind {
+        /** An exception or an exit code shows a crash. */
+        CRASHED,
+        /** See {@link EndSigns#hasCaughtUp}. */
+        CAUGHT_UP,
+        /** See {@link EndSigns#hasDeadLoop}. Only the loop has ended, and the instance is running. */
+        DEAD_LOOP,
+        OTHER
+    }
+
+    /** @param isAlive see {@link EndSigns#isAlive} */
     private record End(
-            int instance,
-            long nanos,
-            String when,
-            String error,
-            boolean isCertain,
-            boolean hasCaughtUp,
-            boolean isRestarted) {}
+            int instance, long nanos, String when, String error, Kind kind, boolean isAlive, boolean isRestarted) {}
+
+    /** @param isLook false to spare the costly signs */
+    private record Rule(InstanceEnds ends, boolean hasWork, boolean isLook) implements EndRule {
+        @Override
+        public boolean hasEnded(StartedInstance started) {
+            return started.pipeline().hasEnded()
+                    || (isLook && ends.signs.hasEnded(started) && ends.isRestartDue(started, hasWork));
+        }
+
+        @Override
+        public boolean hasCaughtUp(StartedInstance started) {
+            return ends.signs.hasCaughtUp(started);
+        }
+
+        @Override
+        public boolean isInScript() {
+            return ends.isInScript();
+        }
+    }
 
     InstanceEnds(Description test, Traffic traffic, Instances instances, RunOutput output) {
         this.test = test;
@@ -67,7 +94,8 @@ final class InstanceEnds implements AutoCloseable {
         this.instances = instances;
         this.output = output;
         this.errors = new LastErrors(instances);
-        this.signs = new EndSigns(test, traffic, instances, errors);
+        this.signs = new EndSigns(test, traffic, instances, errors, this::isInScript, () -> output.printedException()
+                .isPresent());
         this.faultLog = ClusterInternals.running(test.cluster()).faultLog();
         instances.whenEnded(started -> note(started, true));
     }
@@ -101,6 +129,7 @@ final class InstanceEnds implements AutoCloseable {
         awaitClarity(time);
         restartAll(time);
         instances.running().stream().filter(this::hasNeverBegun).forEach(instances::restartEnded);
+        compareJobsWithPeers(time);
         noteCrashes();
         onFault();
         hasTrials = true;
@@ -110,46 +139,82 @@ final class InstanceEnds implements AutoCloseable {
         when = " after [" + name + "]";
     }
 
+    private boolean isInScript() {
+        return !hasTrials && mayHaveFaults();
+    }
+
+    private boolean mayHaveFaults() {
+        return scriptNanos != NEVER || firstFaultNanos() != NEVER;
+    }
+
     /**
-     * Restarts the instances that have ended. Before the first fault that is left to {@link #beginTrials}, so that an application which
-     * rejects its input is reported as that.
+     * Restarts the instances whose end is known.
      *
      * @param hasWork true if output is outstanding. A job that has caught up is restarted only then
      */
     void supervise(boolean hasWork) {
-        if (!SystemTime.hasPassed(Timing.REACTION, lookNanos)) {
-            return;
+        boolean isLook = SystemTime.hasPassed(Timing.REACTION, lookNanos);
+        if (isLook) {
+            errors.watchThreads();
+            instances.noteFirstConsumerThreads();
         }
-        errors.watchThreads();
         if (!hasTrials && SystemTime.hasPassed(Timeouts.QUIET, notedNanos)) {
             // Stack traces stop the JVM. Each trial takes them once more.
             instances.noteConsumerThreads();
             notedNanos = SystemTime.nanos();
         }
-        boolean mayHaveFaults = scriptNanos != NEVER || firstFaultNanos() != NEVER;
-        for (StartedInstance started : instances.running()) {
-            boolean isDue = hasWork || (instances.isDisturbed(started) && !instances.isJob());
-            if (mayHaveFaults
-                    && isDue
-                    && (signs.of(started) == State.ENDED || (!hasTrials && signs.hasClosedAllClients(started)))) {
-                instances.restartEnded(started);
-            }
-        }
-        lookNanos = SystemTime.nanos();
+        instances.supervise(hasWork, new Rule(this, hasWork, isLook));
+        lookNanos = isLook ? SystemTime.nanos() : lookNanos;
     }
 
-    /** Restarts each instance that has ended, except for jobs that have caught up. Returns true if any was restarted meanwhile. */
+    /** Before the first fault, most crashes are left to {@link #beginTrials}, so that an application which rejects its input is reported as that. */
+    private boolean isRestartDue(StartedInstance started, boolean hasWork) {
+        return mayHaveFaults()
+                ? hasWork || instances.isDisturbed(started)
+                : signs.hasPolled(started) && (instances.isDisconnected(started) || signs.hasCaughtUp(started));
+    }
+
+    /** Returns true if {@link #restartClosed} may restart an instance. */
+    boolean mayHaveEnded() {
+        return (mayHaveFaults() || !traffic.answeredOutputs().isEmpty())
+                && instances.running().stream().anyMatch(signs::mayHaveEnded);
+    }
+
+    /** Restarts the instances whose clients stay closed while output is missing. Returns true if any was restarted meanwhile. */
+    boolean restartClosed(Time time) {
+        int restarts = instances.restarts();
+        instances.running().forEach(started -> signs.awaitEnd(started, time));
+        instances.supervise(true, new Rule(this, true, true));
+        return instances.restarts() > restarts;
+    }
+
+    /**
+     * Restarts each instance that has ended, except for jobs that have caught up, and each whose loop is dead. Returns true if any was
+     * restarted meanwhile.
+     */
     boolean restartAll(Time time) {
         int restarts = instances.restarts();
+        List<StartedInstance> dead = noteDeadLoops(time);
+        if (!dead.isEmpty()) {
+            instances.restartSilent(dead::contains);
+        }
         crashed(time).forEach(instances::restartEnded);
         return instances.restarts() > restarts;
     }
 
+    private List<StartedInstance> noteDeadLoops(Time time) {
+        List<StartedInstance> dead = instances.running().stream()
+                .filter(started -> signs.hasDeadLoop(started, time))
+                .toList();
+        dead.forEach(started -> note(started, Kind.DEAD_LOOP, false));
+        return dead;
+    }
+
+    /** An instance without a consumer only has to keep running, so nothing waits for its end. */
     private List<StartedInstance> crashed(Time time) {
-        time.until(test.patience(), () -> instances.running().stream()
-                .noneMatch(started -> !instances.isJob() && signs.of(started) == State.UNCLEAR));
+        instances.running().stream().filter(signs::hasConsumer).forEach(started -> signs.awaitEnd(started, time));
         return instances.running().stream()
-                .filter(started -> signs.of(started) == State.ENDED && !hasCaughtUp(started))
+                .filter(started -> signs.hasEnded(started) && !signs.hasCaughtUp(started))
                 .toList();
     }
 
@@ -167,14 +232,41 @@ final class InstanceEnds implements AutoCloseable {
                 && (!started.gateway().usesServices() || errors.of(started).isPresent());
     }
 
-    private boolean hasCaughtUp(StartedInstance started) {
-        return signs.hasCaughtUp(started, output.printedException().isPresent());
+    /** Waits for the end of the peers of an instance that has ended like a job. A job does not run on when it has done its work. */
+    private void compareJobsWithPeers(Time time) {
+        Predicate<StartedInstance> hasEndedEarly =
+                started -> signs.hasEnded(started) && signs.closedNanos(started).orElse(NEVER) < firstFaultNanos();
+        List<StartedInstance> ended =
+                instances.running().stream().filter(hasEndedEarly).toList();
+        List<Integer> jobs = Stream.concat(
+                        ended.stream().map(StartedInstance::instance),
+                        ends.values().stream()
+                                .filter(end -> end.kind() == Kind.CAUGHT_UP && end.nanos() < firstFaultNanos())
+                                .map(End::instance))
+                .toList();
+        Predicate<StartedInstance> runsOn =
+                started -> instances.peersOf(started.instance()).stream().anyMatch(jobs::contains)
+                        && ends.values().stream().noneMatch(end -> end.instance() == started.instance())
+                        && traffic.of(started.instance()).hasFetched()
+                        && !started.pipeline().hasEnded()
+                        && signs.closedNanos(started).isEmpty();
+        time.until(test.patience(), () -> instances.running().stream().noneMatch(runsOn));
+        // A rebalance may have taken all records from a job, which then still waits for its work.
+        isService = instances.running().stream()
+                .anyMatch(runsOn.and(started -> traffic.of(started.instance()).hasCommittedItsWork()));
+        if (isService) {
+            ended.stream().filter(instances.running()::contains).forEach(started -> note(started, false));
+        }
     }
 
     /** Notes the ends that no restart has shown. Call it before the instances are stopped. */
     void finish(Time time) {
+        noteDeadLoops(time);
         crashed(time).forEach(started -> note(started, false));
         noteCrashes();
+        if (!hasTrials) {
+            compareJobsWithPeers(time);
+        }
     }
 
     /** A process that exits before its first output is started again by its pipeline. */
@@ -185,8 +277,12 @@ final class InstanceEnds implements AutoCloseable {
     }
 
     private void note(StartedInstance started, boolean isRestarted) {
+        Kind unlessCrashed = signs.hasCaughtUp(started) ? Kind.CAUGHT_UP : Kind.OTHER;
+        note(started, errors.fatalOf(started).isPresent() ? Kind.CRASHED : unlessCrashed, isRestarted);
+    }
+
+    private void note(StartedInstance started, Kind kind, boolean isRestarted) {
         Optional<Crash> fatal = errors.fatalOf(started);
-        boolean hasCaughtUp = hasCaughtUp(started);
         long nanos = LongStream.concat(
                         fatal.stream().mapToLong(Crash::nanos),
                         traffic.consumersClosedNanos(started.instance()).stream())
@@ -204,8 +300,8 @@ final class InstanceEnds implements AutoCloseable {
                         started.pipeline().crash().map(Crash::nanos).orElse(nanos),
                         when,
                         error,
-                        fatal.isPresent(),
-                        hasCaughtUp,
+                        kind,
+                        kind == Kind.OTHER && signs.isAlive(started),
                         isRestarted));
     }
 
@@ -218,19 +314,41 @@ final class InstanceEnds implements AutoCloseable {
     void report(Coverage coverage) {
         long faultNanos = firstFaultNanos() == NEVER ? scriptNanos : firstFaultNanos();
         // The restarts of a job cause rebalances, of which another instance may end.
-        boolean isJob = ends.values().stream().anyMatch(end -> end.hasCaughtUp() && end.nanos() < faultNanos);
+        boolean isJob = !isService
+                && ends.values().stream().anyMatch(end -> end.kind() == Kind.CAUGHT_UP && end.nanos() < faultNanos);
+        Set<String> early = new LinkedHashSet<>();
         for (End end : ends.values()) {
             String instance = "instance " + end.instance();
-            if (end.nanos() >= faultNanos) {
+            if (end.nanos() < faultNanos) {
+                if (!isJob || end.kind() == Kind.CRASHED || end.kind() == Kind.DEAD_LOOP) {
+                    early.add(instance + " has ended before the first fault. "
+                            + (end.error().isEmpty() ? "Its log may say why" : "Its error was [" + end.error() + "]")
+                            + ". Only a batch job that has caught up may end without a fault"
+                            + (isService ? ", and a peer of this instance has run on" : ""));
+                }
+            } else if (end.kind() == Kind.DEAD_LOOP) {
+                coverage.ask(questionAbout(end));
+            } else {
                 coverage.ended(
                         instance + " has ended" + end.when() + (end.isRestarted() ? ", and was restarted" : ""),
-                        end.error().isEmpty() ? "No error was seen" : "Its error: " + end.error());
-            } else if (end.isCertain() || (!end.hasCaughtUp() && !isJob)) {
-                coverage.notShown(instance + " has ended before the first fault. "
-                        + (end.error().isEmpty() ? "Its log may say why" : "Its error was [" + end.error() + "]")
-                        + ". Only a batch job that has caught up may end without a fault");
+                        (end.isAlive()
+                                        ? "It was still alive, but its consumer stayed closed. If that is a back-off,"
+                                                + " raise patience(duration). "
+                                        : "")
+                                + (end.error().isEmpty() ? "No error was seen" : "Its error: " + end.error()));
             }
         }
+        early.forEach(coverage::notShown);
+    }
+
+    private static Question questionAbout(End deadLoop) {
+        return new Question(
+                "a restart of an instance that no longer polls",
+                "The loop of instance " + deadLoop.instance() + " has ended" + deadLoop.when()
+                        + ", but its consumer has stayed open. "
+                        + (deadLoop.error().isEmpty() ? "" : "Its last error was [" + deadLoop.error() + "]. ")
+                        + "Close the consumer when the loop ends, or let Pipeline.hasEnded() return true",
+                "Is it certain that something restarts an instance in this state?");
     }
 
     @Override

@@ -184,7 +184,7 @@ final class LiveApplication implements ApplicationUnderTest {
     @Override
     public void restart(RecoveryDecision how) {
         if (how == RecoveryDecision.RESTART_FINISHED) {
-            instances.restartFinished();
+            ends.restartClosed(time);
         } else {
             instances.restartDisturbed();
         }

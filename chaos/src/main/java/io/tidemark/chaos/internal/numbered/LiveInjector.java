@@ -14,6 +14,7 @@ import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.engine.traffic.Trigger;
 import io.tidemark.chaos.internal.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.internal.engine.waiting.OutputStatus;
+import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
 import io.tidemark.chaos.internal.numbered.trials.Injector;
 import io.tidemark.chaos.internal.numbered.trials.RunState;
 import io.tidemark.chaos.internal.numbered.trials.SupervisedCourse;
@@ -47,6 +48,7 @@ final class LiveInjector implements Injector {
 
     private @Nullable Armed armed;
     private @Nullable NewInput atEndOfFault;
+    private @Nullable FailingInstances failing;
     private List<String> keys = List.of();
     private List<String> printedBeforeRestart = List.of();
     private int starts;
@@ -159,6 +161,7 @@ final class LiveInjector implements Injector {
                 .map(hit -> live.instances.disturb(hit.instance(), () -> faultInjector.end(trial, hit, isAtOutput)))
                 .orElseGet(() -> trial.missed(isAtOutput));
         atEndOfFault = new NewInput(live);
+        failing = new FailingInstances(live);
         if (!trial.isKill() && result.outcome() != Outcome.NOT_REACHED) {
             note.accept(result.story());
             if (!trial.fault().has(StepFault.Trait.COVERED_BY_LATER_INPUT)) {
@@ -195,9 +198,14 @@ final class LiveInjector implements Injector {
 
     @Override
     public boolean needsNewInput() {
-        boolean isNeeded = !Objects.requireNonNull(atEndOfFault).hasReachedEachConsumer();
+        FailingInstances suspects = Objects.requireNonNull(failing);
+        boolean isNeeded = suspects.needNewInput() || (atEndOfFault != null && !atEndOfFault.hasReachedEachConsumer());
+        atEndOfFault = null;
         if (isNeeded) {
             live.time().until(Timing.REBALANCE, () -> live.areGroupsStable(true));
+        } else if (live.instances.running().stream().anyMatch(suspects::hasFailedForGood)) {
+            run.supervisor.note(RecoveryDecision.RESTART_IN_DOUBT);
+            live.instances.restartSilent(suspects::hasFailedForGood);
         }
         return isNeeded;
     }

@@ -114,9 +114,7 @@ public final class VerdictRun implements AutoCloseable {
 
     private void supervise() {
         cluster.requireNoHalt();
-        boolean hasWork = hasWork();
-        instances.supervise(hasWork);
-        ends.supervise(hasWork);
+        ends.supervise(hasWork());
     }
 
     /** Returns true if output was outstanding at the last look. Effects that are not learned yet are due until the input is read. */
@@ -183,13 +181,15 @@ public final class VerdictRun implements AutoCloseable {
     /** Waits for a condition, and meanwhile aborts the transactions of killed instances: a waiting script starts none that could resume them. */
     private boolean awaitInScript(BooleanSupplier condition) {
         Deadline resumption = Deadline.after(OpenTransactions.RESUMPTION);
-        boolean holds = waits.until(test.patience(), () -> {
+        BooleanSupplier look = () -> {
             if (resumption.hasPassed()) {
                 resumption.restart();
                 instances.abandonTransactions();
             }
             return condition.getAsBoolean();
-        });
+        };
+        boolean holds = waits.until(test.patience(), look)
+                || (ends.mayHaveEnded() && ends.restartClosed(waits) && waits.until(test.patience(), look));
         if (!holds) {
             described.forEach(DescribedOutput::requireRecognized);
         }

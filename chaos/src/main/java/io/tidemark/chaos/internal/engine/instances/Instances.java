@@ -162,6 +162,10 @@ public final class Instances implements AutoCloseable {
                 .toList();
     }
 
+    public int stageOf(StartedInstance started) {
+        return slot(started.instance()).stage;
+    }
+
     /** Returns the instances that can do the work of this one. */
     public List<Integer> peersOf(int instance) {
         return instancesOf(slot(instance).stage).stream()
@@ -389,34 +393,48 @@ public final class Instances implements AutoCloseable {
         }
     }
 
+    /** Supervises the instances of a replay. One has ended if it says so, or has been without connections for a moment. */
+    public void supervise(boolean hasWork) {
+        supervise(
+                hasWork,
+                started -> started.pipeline().hasEnded()
+                        || (isWatched(started) && isDisconnected(started) && !started.isInClient())
+                        || (started.instance() != target && hasFinished(started, isJob)));
+    }
+
     /**
      * Restarts the instances that have died, as a supervisor does, and spares the others the wait for a session timeout.
      *
      * @param hasWork true if output is outstanding. A job that has ended when it had caught up is restarted only then
      * @throws IllegalStateException if one ends again and again
      */
-    public void supervise(boolean hasWork) {
+    public void supervise(boolean hasWork, EndRule rule) {
         for (StartedInstance started : running()) {
             started.pipeline().requireRunning();
-            boolean isDisturbed = slot(started.instance()).isDisturbed;
-            boolean isWatched = isDisturbed && started.instance() != target;
+            boolean isDisturbed = isDisturbed(started);
             boolean hasPolled = traffic.of(started.instance()).group().hasPolled();
-            if (isWatched && traffic.isJoining(started.instance())) {
+            if (isWatched(started) && traffic.isJoining(started.instance())) {
                 started.expireClosedMembers();
             }
             if (hasPolled && !traffic.answeredOutputs().isEmpty()) {
                 started.pipeline().expectCrashes();
             }
-            boolean hasEnded = started.pipeline().hasEnded()
-                    || (isWatched && traffic.isDisconnected(started.instance(), DISCONNECTED) && !started.isInClient())
-                    || (started.instance() != target && hasFinished(started, isJob));
-            if (hasEnded && !started.isCut() && (hasWork || !hasPolled || (isDisturbed && !isJob))) {
+            if ((hasWork || !hasPolled || (isDisturbed && !isJob)) && rule.hasEnded(started) && !started.isCut()) {
                 if (!isDisturbed) {
-                    countEnd(started);
+                    countEnd(started, rule);
                 }
                 restartEnded(started);
             }
         }
+    }
+
+    private boolean isWatched(StartedInstance started) {
+        return isDisturbed(started) && started.instance() != target;
+    }
+
+    /** Returns true if an instance has had no connection to the cluster for a moment. */
+    public boolean isDisconnected(StartedInstance started) {
+        return traffic.isDisconnected(started.instance(), DISCONNECTED);
     }
 
     /** Restarts an instance that has ended by itself. */
@@ -438,20 +456,20 @@ public final class Instances implements AutoCloseable {
     /** Returns true if a consumer in this JVM has closed all its clients. Unless that is enough, its threads have ended too. */
     private boolean hasFinished(StartedInstance started, boolean isClosingEnough) {
         return traffic.of(started.instance()).group().hasPolled()
-                && traffic.isDisconnected(started.instance(), DISCONNECTED)
+                && isDisconnected(started)
                 && (isClosingEnough
                         || (!started.pipeline().isProcess()
                                 && started.gateway().threads().members().isEmpty()));
     }
 
-    private void countEnd(StartedInstance started) {
+    private void countEnd(StartedInstance started, EndRule rule) {
         int outputs = traffic.answeredOutputs().values().stream()
                 .mapToInt(Integer::intValue)
                 .sum();
         boolean hasWorked = outputs > outputsAtLastEnd;
         outputsAtLastEnd = outputs;
-        isJob |= hasWorked && !started.pipeline().hasEnded();
-        endsWithoutCause = hasWorked ? 0 : endsWithoutCause + 1;
+        isJob |= hasWorked && !started.pipeline().hasEnded() && rule.hasCaughtUp(started);
+        endsWithoutCause = hasWorked || rule.isInScript() ? 0 : endsWithoutCause + 1;
         if (endsWithoutCause > MOST_ENDS_WITHOUT_CAUSE) {
             throw new IllegalStateException("The application has ended by itself " + endsWithoutCause
                     + " times, last instance " + started.instance() + ". Its log should say why. "
@@ -470,6 +488,13 @@ public final class Instances implements AutoCloseable {
         running().forEach(this::consumersOf);
     }
 
+    /** Does so only for the instances of which no such thread is known. */
+    public void noteFirstConsumerThreads() {
+        running().stream()
+                .filter(started -> !slot(started.instance()).consumers.areKnown())
+                .forEach(this::consumersOf);
+    }
+
     private ConsumerThreads consumersOf(StartedInstance started) {
         ConsumerThreads consumers = slot(started.instance()).consumers;
         if (!started.pipeline().isProcess()) {
@@ -483,24 +508,22 @@ public final class Instances implements AutoCloseable {
         return consumersOf(started).areGone();
     }
 
+    /** Returns the stack traces of the threads that have polled for an instance, and are still in their task. */
+    public List<List<StackTraceElement>> pollingStacks(StartedInstance started) {
+        return consumersOf(started).stacks();
+    }
+
+    /** Returns true if an instance is a process, or has a platform thread that does more than wait for a task. */
+    public boolean hasBusyThread(StartedInstance started) {
+        return started.pipeline().isProcess() || started.ownThreads().stream().anyMatch(ConsumerThreads::isBusy);
+    }
+
     /** Returns true if no consumer of an instance can go on from its position. */
     public boolean hasLostItsConsumers(StartedInstance started) {
         return started.pipeline().hasEnded()
                 || traffic.of(started.instance()).group().hasLeft()
                 || hasFinished(started, true)
                 || hasLostItsThreads(started);
-    }
-
-    /** Returns true if a job has closed its clients after some work, but has left a thread running. */
-    public boolean hasFinishedJob() {
-        return !killable(started -> hasFinished(started, true)).isEmpty()
-                && (isJob || !traffic.answeredOutputs().isEmpty());
-    }
-
-    /** Restarts the jobs that have closed their clients. */
-    public void restartFinished() {
-        isJob = true;
-        killable(started -> hasFinished(started, true)).forEach(this::restartEnded);
     }
 
     /** Restarts only the instances that say that they have ended. */
@@ -525,7 +548,8 @@ public final class Instances implements AutoCloseable {
         restartSilent(started -> true);
     }
 
-    private void restartSilent(Predicate<StartedInstance> which) {
+    /** Restarts some running instances, if they can be killed. */
+    public void restartSilent(Predicate<StartedInstance> which) {
         traffic.groups().onRestart();
         killable(which).forEach(started -> restart(started, "may have stopped working"));
     }

@@ -13,11 +13,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Keeps the last exception that each instance has logged, and the last of which one of its threads has died. Used by one thread. */
+/** Keeps the last error that each instance has logged, and the last exception of which one of its threads has died. Used by one thread. */
 public final class LastErrors implements AutoCloseable {
     private final Instances instances;
     private final Consumer<LogLine> listener = this::onLogged;
     private final Map<Object, Crash> logged = new ConcurrentHashMap<>();
+    private final Map<Object, Crash> loggedItself = new ConcurrentHashMap<>();
     private final Map<Object, Crash> fatal = new ConcurrentHashMap<>();
     private final Map<Thread, Handler> watched = new WeakHashMap<>();
     private boolean isListening;
@@ -59,10 +60,22 @@ public final class LastErrors implements AutoCloseable {
 
     private void onLogged(LogLine line) {
         Throwable thrown = line.thrown();
-        if (thrown != null && !LoggedExceptions.isAboutMetrics(thrown)) {
-            instances.running().stream()
-                    .filter(started -> started.gateway().threads().owns(Thread.currentThread()))
-                    .forEach(started -> logged.put(started.gateway(), crashOf(thrown)));
+        boolean isOwn = !line.logger().startsWith("org.apache.kafka.");
+        if (thrown == null ? !(isOwn && line.isError()) : LoggedExceptions.isAboutMetrics(thrown)) {
+            return;
+        }
+        for (StartedInstance started : instances.running()) {
+            if (started.gateway().threads().owns(Thread.currentThread())) {
+                Crash error = thrown == null
+                        ? new Crash(line.message().lines().findFirst().orElse(""), SystemTime.nanos())
+                        : crashOf(thrown);
+                if (thrown != null) {
+                    logged.put(started.gateway(), error);
+                }
+                if (isOwn) {
+                    loggedItself.put(started.gateway(), error);
+                }
+            }
         }
     }
 
@@ -86,7 +99,14 @@ public final class LastErrors implements AutoCloseable {
 
     /** Returns the error that is the most likely to explain the end of an instance. */
     public Optional<Crash> of(StartedInstance started) {
-        return fatalOf(started).or(() -> Optional.ofNullable(logged.get(started.gateway())));
+        return fatalOf(started)
+                .or(() -> Optional.ofNullable(logged.get(started.gateway())))
+                .or(() -> ownOf(started));
+    }
+
+    /** Returns the last error or exception that an instance has logged outside of Kafka's libraries. */
+    public Optional<Crash> ownOf(StartedInstance started) {
+        return Optional.ofNullable(loggedItself.get(started.gateway()));
     }
 
     /** Returns the newest error of the running instances. */

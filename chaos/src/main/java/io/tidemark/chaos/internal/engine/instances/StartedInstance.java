@@ -48,6 +48,14 @@ public record StartedInstance(int instance, Program pipeline, Gateway gateway) {
         return gateway.threads().members().stream().map(Thread::getStackTrace).anyMatch(InstanceShutdown::isInClient);
     }
 
+    /** Returns true if it runs in this JVM, and neither has a thread of a Kafka client nor uses one. */
+    public boolean hasNoClient() {
+        return !pipeline.isProcess()
+                && gateway.threads().members().stream()
+                        .noneMatch(thread -> thread.getName().startsWith("kafka-"))
+                && !isInClient();
+    }
+
     /** Returns its living platform threads, without those of Kafka's clients. */
     public List<Thread> ownThreads() {
         return gateway.threads().members().stream()

@@ -227,6 +227,11 @@ public final class GroupActivity {
                                 || (isPatient && SystemTime.hasPassed(Timing.REBALANCE, state.changeNanos)));
     }
 
+    /** Returns the time of its last request or answer. */
+    public synchronized long exchangeNanos() {
+        return exchangeNanos;
+    }
+
     synchronized boolean isSilentFor(Duration time) {
         return hasConnected && SystemTime.hasPassed(time, exchangeNanos);
     }

@@ -38,6 +38,8 @@ public final class InstanceActivity {
     private RequestDisturbance disturbance = RequestDisturbance.NONE;
     private int disturbedRequests;
     private int commits;
+    private int leavesAtFetch;
+    private int failedReadsAtFetch;
     private long stepNanos = SystemTime.nanos();
 
     InstanceActivity(Gateway gateway, int stage, StepReader reader, GroupActivity group) {
@@ -90,6 +92,8 @@ public final class InstanceActivity {
     }
 
     synchronized void onFetch(List<String> partitions) {
+        failedReadsAtFetch = failedReads();
+        leavesAtFetch = group.leaves();
         newInput.addAll(partitions);
         sinceFetch.clear();
         hasPaused = false;
@@ -128,6 +132,11 @@ public final class InstanceActivity {
         return SystemTime.hasPassed(time, stepNanos);
     }
 
+    /** Returns true if the instance has taken no step since this moment. */
+    public synchronized boolean isQuietSince(long nanos) {
+        return nanos - stepNanos >= 0;
+    }
+
     /** Returns true if a step that begins now follows a pause. The offsets of a transaction may overtake its lingering records. */
     synchronized boolean isAfterPause() {
         return hasPaused || isQuietFor(Timing.REACTION);
@@ -156,6 +165,16 @@ public final class InstanceActivity {
 
     public synchronized boolean hasFetched() {
         return hasFetched;
+    }
+
+    /** Returns true if it has got records, and has committed since the last ones. */
+    public synchronized boolean hasCommittedItsWork() {
+        return hasFetched && !awaitsCommit;
+    }
+
+    /** Returns how often since its last commit it has got records, and has then left its group. */
+    public synchronized int failedReads() {
+        return awaitsCommit ? failedReadsAtFetch + (group.leaves() > leavesAtFetch ? 1 : 0) : 0;
     }
 
     synchronized boolean awaitsCommit() {

@@ -4,7 +4,7 @@ package io.tidemark.chaos.internal.engine.waiting;
 public enum Fact {
     /** An instance has lived through a fault, and can be restarted. */
     DISTURBED,
-    /** An instance has closed its clients after some work, as a job does, but has left a thread running. */
+    /** An instance has closed its consumers a while ago, but may still open new ones. */
     FINISHED,
     /** Input is left, and no instance that could take it answers, although none has ended. It may lack CPU time. */
     UNRESPONSIVE

@@ -10,7 +10,7 @@ import java.util.Set;
  *            stalled: SEND_MORE                out of patience: RESTART_IN_DOUBT
  *   WAITING --------------------> PROMPTED -------------------------------------> RESTARTED
  *
- *   any state:        out of patience, and a job has finished: RESTART_FINISHED
+ *   any state:        out of patience, and an instance may have ended: RESTART_FINISHED
  *   any state:        out of patience, and nothing is left to try: GIVE_UP or GIVE_UP_UNPROVEN
  * </pre>
  *
@@ -88,15 +88,15 @@ public final class Recovery {
     /** Answers the {@code DIAGNOSE} of the last look. */
     public RecoveryDecision onDiagnosis(Set<Fact> seen) {
         diagnosedNanos = elapsedNanos;
+        if (isOutOfPatience() && seen.contains(Fact.FINISHED) && !hasRestartedFinished) {
+            hasRestartedFinished = true;
+            return restart(RecoveryDecision.RESTART_FINISHED);
+        }
         if ((isOutOfPatience() || hasStalled()) && seen.contains(Fact.DISTURBED) && state != State.RESTARTED) {
             return helpDisturbed();
         }
         if (!isOutOfPatience()) {
             return RecoveryDecision.WAIT;
-        }
-        if (seen.contains(Fact.FINISHED) && !hasRestartedFinished) {
-            hasRestartedFinished = true;
-            return restart(RecoveryDecision.RESTART_FINISHED);
         }
         return seen.contains(Fact.UNRESPONSIVE) ? RecoveryDecision.GIVE_UP_UNPROVEN : RecoveryDecision.GIVE_UP;
     }

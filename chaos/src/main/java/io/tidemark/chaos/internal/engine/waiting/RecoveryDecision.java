@@ -11,7 +11,7 @@ public enum RecoveryDecision {
     SEND_MORE,
     /** Restart the disturbed instances. If the output then comes, the application has not survived by itself. */
     RESTART_IN_DOUBT,
-    /** Restart the instances that have closed their clients. */
+    /** Restart the instances whose consumers stay closed for the whole patience. */
     RESTART_FINISHED,
     /** End the wait. The missing output is a finding. */
     GIVE_UP,

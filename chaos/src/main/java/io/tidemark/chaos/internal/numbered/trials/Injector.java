@@ -39,8 +39,9 @@ public interface Injector {
     boolean restartEnded();
 
     /**
-     * Returns true if a consumer has lived through the fault, and may have partitions of which it has had no new input since. Its group is
-     * then stable, or has had its time.
+     * Returns true if a consumer has lived through the fault, and may have partitions of which it has had no new input since, or has
+     * failed at it. Its group is then stable, or has had its time. Is asked again after each batch, and restarts an instance in doubt that
+     * has failed for the whole patience.
      */
     boolean needsNewInput();
 

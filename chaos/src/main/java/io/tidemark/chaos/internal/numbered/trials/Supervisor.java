@@ -47,7 +47,8 @@ public final class Supervisor {
         this.run = run;
     }
 
-    void note(RecoveryDecision decision) {
+    /** Notes what was done about missing output. */
+    public void note(RecoveryDecision decision) {
         if (decision == RecoveryDecision.RESTART_IN_DOUBT) {
             hasRestartedInDoubt = true;
             errorAtRestart = run.application.lastError();

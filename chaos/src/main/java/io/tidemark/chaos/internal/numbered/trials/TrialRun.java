@@ -185,7 +185,7 @@ final class TrialRun implements TrialLoop.Run {
             return;
         }
         boolean isHarmed = isHarmed(result, seen);
-        if (!isHarmed && isComplete && !run.supervisor.hasRestartedInDoubt() && injector.needsNewInput()) {
+        while (!isHarmed && isComplete && !run.supervisor.hasRestartedInDoubt() && injector.needsNewInput()) {
             // A peer may have done the work of an instance that is stuck. This input comes only now, because it could
             // cover a loss.
             run.application.sendBatch();

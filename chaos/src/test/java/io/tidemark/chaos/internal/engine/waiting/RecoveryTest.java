@@ -41,6 +41,12 @@ class RecoveryTest {
     }
 
     @Test
+    void instanceThatMayHaveEndedIsRestartedInDoubtOnlyAfterAnotherPatience() {
+        assertThat(decisions("an error", Set.of(DISTURBED, FINISHED)))
+                .containsExactly("6 s SEND_MORE", "60 s RESTART_FINISHED", "120 s RESTART_IN_DOUBT", "180 s GIVE_UP");
+    }
+
+    @Test
     void openQuestionShortensTheWaitOnlyForItsOwnFault() {
         decisions("an error", Set.of(DISTURBED));
 
