@@ -25,6 +25,10 @@
     </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
+      <artifactId>tidemark-chaos</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.tidemark</groupId>
       <artifactId>tidemark-libraries-jupiter-1</artifactId>
       <version>${project.version}</version>
     </dependency>
@@ -62,11 +66,6 @@
       <scope>provided</scope>
     </dependency>
     <!-- One that offers parameters, as a test of its own would have it. -->
-    <dependency>
-      <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-chaos</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>

@@ -37,10 +37,6 @@
     </dependency>
     <dependency>
       <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-chaos</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.tidemark</groupId>
       <artifactId>tidemark-schema-registry</artifactId>
     </dependency>
     <!-- Changes classes that are already loaded, under runners that have no earlier hook. -->

@@ -13,7 +13,6 @@ dependencies {
     implementation("org.apache.kafka:kafka-clients:4.4.0")
     testImplementation(platform("io.tidemark:tidemark-bom:0.1.0-SNAPSHOT"))
     testImplementation("io.tidemark:tidemark-fixture-junit5")
-    testImplementation("io.tidemark:tidemark-chaos")
     testImplementation("org.junit.jupiter:junit-jupiter:6.1.3")
     testRuntimeOnly("org.junit.platform:junit-platform-launcher")
     testRuntimeOnly("org.slf4j:slf4j-simple:2.0.20") // or your application's logger

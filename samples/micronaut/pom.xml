@@ -39,11 +39,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-chaos</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>io.micronaut.kafka</groupId>
       <artifactId>micronaut-kafka</artifactId>
       <scope>test</scope>

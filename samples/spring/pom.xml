@@ -44,11 +44,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.tidemark</groupId>
-      <artifactId>tidemark-chaos</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>${spring.kafka.group}</groupId>
       <artifactId>${spring.kafka.artifact}</artifactId>
       <scope>test</scope>

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /**
  * Repeats a test, kills its application at another request each time, and starts it again. The test must pass wherever
- * the application is killed. This needs {@code tidemark-chaos} on the class path. {@code @Test} is not needed; with it, the
+ * the application is killed. {@code @Test} is not needed; with it, the
  * test runs once more without a kill.
  *
  * <pre>{@code

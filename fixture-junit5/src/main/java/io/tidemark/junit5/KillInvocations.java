@@ -1,7 +1,8 @@
 package io.tidemark.junit5;
 
-import io.tidemark.spi.TestRepeater;
-import io.tidemark.spi.TestRun;
+import io.tidemark.chaos.internal.killtests.KillSequence;
+import io.tidemark.chaos.exactlyonce.PipelineAccess;
+import io.tidemark.chaos.internal.killtests.TestRun;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Iterator;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
 
-/** Provides one invocation of a {@link KillEverywhere} test for each run of the {@link TestRepeater}. Stateless. */
+/** Provides one invocation of a {@link KillEverywhere} test for each run of the {@link KillSequence}. Stateless. */
 final class KillInvocations implements TestTemplateInvocationContextProvider {
     @Override
     public boolean supportsTestTemplate(ExtensionContext context) {
@@ -45,9 +46,8 @@ final class KillInvocations implements TestTemplateInvocationContextProvider {
             throw new ExtensionConfigurationException(
                     place(method) + ": it cannot be combined with @ClusterMatrix; put them on two methods");
         }
-        Iterator<TestRun> runs = repeater(method)
-                .runs(
-                        new TestRepeater.Settings(
+        Iterator<TestRun> runs = PipelineAccess.killRuns(
+                        new KillSequence.Settings(
                                 annotation.client(),
                                 Set.of(annotation.faults()),
                                 Set.of(annotation.sameRecords()),
@@ -60,13 +60,6 @@ final class KillInvocations implements TestTemplateInvocationContextProvider {
     /** Returns where the annotation is, for error messages. */
     static String place(Method method) {
         return "@KillEverywhere on method " + method.getName();
-    }
-
-    private static TestRepeater repeater(Method method) {
-        return ServiceLoader.load(TestRepeater.class)
-                .findFirst()
-                .orElseThrow(() -> new ExtensionConfigurationException(
-                        place(method) + ": add io.tidemark:tidemark-chaos to the test class path"));
     }
 
     private record NamedRun(TestRun run) implements TestTemplateInvocationContext {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Records what a test sends to Kafka, and replays it from the same state once for each fault. The test fails unless the faults were
  * injected, and the application has written each table, topic and request exactly once, or as this annotation allows.
- * This needs {@code tidemark-chaos} on the class path, and for a {@code @SpringBootTest} also {@code tidemark-fixture-spring}.
+ * For a {@code @SpringBootTest}, this needs {@code tidemark-fixture-spring}.
  *
  * <pre>{@code
  * @Test

@@ -1,7 +1,7 @@
 package io.tidemark.junit5;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.internal.modules.TestReplayer;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -83,9 +83,9 @@ import javax.sql.DataSource;
  */
 @ApiStatus.Experimental
 public final class ReplayedStore {
-    final BiConsumer<Map<String, DataSource>, List<TestReplayer.Store>> addTo;
+    final BiConsumer<Map<String, DataSource>, List<ReplayRequest.Store>> addTo;
 
-    private ReplayedStore(BiConsumer<Map<String, DataSource>, List<TestReplayer.Store>> addTo) {
+    private ReplayedStore(BiConsumer<Map<String, DataSource>, List<ReplayRequest.Store>> addTo) {
         this.addTo = addTo;
     }
 
@@ -99,7 +99,7 @@ public final class ReplayedStore {
      *     once in that replay
      */
     public static ReplayedStore of(String name, Callable<? extends Iterable<?>> rows, Runnable reset) {
-        return new ReplayedStore((databases, stores) -> stores.add(new TestReplayer.Store(name, rows, reset)));
+        return new ReplayedStore((databases, stores) -> stores.add(new ReplayRequest.Store(name, rows, reset)));
     }
 
     /**

@@ -1,9 +1,11 @@
 package io.tidemark.junit5;
 
+import io.tidemark.chaos.internal.replay.TestRecording;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.Cluster;
 import io.tidemark.broker.text.BooleanSetting;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.internal.modules.TestReplayer;
+import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.internal.support.names.ProcessConsole;
 import io.tidemark.junit5.internal.repeat.Repetitions;
 import io.tidemark.requests.FaultKind;
@@ -31,7 +33,7 @@ import org.junit.platform.commons.support.HierarchyTraversalMode;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
- * Passes the tests that ask for a {@link Replay} to the replayer of the run. Each extension that knows the clusters of a test calls
+ * Passes the tests that ask for a {@link Replay} to the {@link TestReplays} of the run. Each extension that knows the clusters of a test calls
  * it. As the extension of the annotation, it fails a test whose input nothing has recorded. Stateless.
  *
  * <pre>{@code
@@ -48,14 +50,13 @@ import org.junit.platform.commons.support.ReflectionSupport;
 public final class Replays implements InvocationInterceptor, AfterTestExecutionCallback, AfterEachCallback {
     private static final String PROPERTY = "tidemark.replay";
     private static final String PATIENCE = "tidemark.replay.patience.seconds";
-    private static final String NEEDS_CHAOS = "needs io.tidemark:tidemark-chaos on the test class path";
     private static final String RECORDING = "recording";
     private static final Namespace NAMESPACE = Namespace.create(Replays.class);
 
-    private record OfRun(Optional<TestReplayer> replayer) implements StoredResource {
+    private record OfRun(TestReplays replays) implements StoredResource {
         @Override
         public void close() {
-            replayer.ifPresent(TestReplayer::close);
+            replays.close();
         }
     }
 
@@ -64,13 +65,13 @@ public final class Replays implements InvocationInterceptor, AfterTestExecutionC
      *
      * @param clusters returns those that the extension knows, which may be more at the end of the test
      */
-    private record OfTest(Optional<TestReplayer.Recording> recording, Supplier<List<Cluster>> clusters)
+    private record OfTest(Optional<TestRecording> recording, Supplier<List<Cluster>> clusters)
             implements StoredResource {
         static final OfTest NONE = new OfTest(Optional.empty(), List::of);
 
         @Override
         public void close() {
-            recording.ifPresent(TestReplayer.Recording::close);
+            recording.ifPresent(TestRecording::close);
         }
     }
 
@@ -93,14 +94,8 @@ public final class Replays implements InvocationInterceptor, AfterTestExecutionC
             }
             context.getStore(NAMESPACE).put(RECORDING, OfTest.NONE);
         } else if (!known.isEmpty()) {
-            Optional<TestReplayer> replayer = replayerOf(context);
-            if (replayer.isEmpty() && annotation.isPresent()) {
-                throw new ExtensionConfigurationException("@Replay " + NEEDS_CHAOS);
-            }
-            context.getStore(NAMESPACE)
-                    .put(
-                            RECORDING,
-                            new OfTest(replayer.map(one -> one.record(testOf(context, known, annotation))), clusters));
+            TestRecording recording = replaysOf(context).record(testOf(context, known, annotation));
+            context.getStore(NAMESPACE).put(RECORDING, new OfTest(Optional.of(recording), clusters));
         }
     }
 
@@ -117,7 +112,7 @@ public final class Replays implements InvocationInterceptor, AfterTestExecutionC
     }
 
     private static void replay(
-            TestReplayer.Recording recording, Supplier<List<Cluster>> clusters, ExtensionContext context) {
+            TestRecording recording, Supplier<List<Cluster>> clusters, ExtensionContext context) {
         if (!recording.hasWrites()) {
             List<Cluster> known = new ArrayList<>(KafkaClusterExtension.clustersOf(context));
             known.addAll(clusters.get());
@@ -209,24 +204,16 @@ public final class Replays implements InvocationInterceptor, AfterTestExecutionC
                 .orElseGet(() -> Set.of(FaultKind.values()));
     }
 
-    private static Optional<TestReplayer> replayerOf(ExtensionContext context) {
+    private static TestReplays replaysOf(ExtensionContext context) {
         return context.getRoot()
                 .getStore(NAMESPACE)
-                .getOrComputeIfAbsent(OfRun.class, key -> load(), OfRun.class)
-                .replayer();
+                .getOrComputeIfAbsent(OfRun.class, key -> new OfRun(new TestReplays()), OfRun.class)
+                .replays();
     }
 
-    private static OfRun load() {
-        Optional<TestReplayer> replayer = ServiceLoader.load(TestReplayer.class).findFirst();
-        if (replayer.isEmpty()) {
-            ProcessConsole.println("Tidemark replays no test: " + PROPERTY + " " + NEEDS_CHAOS);
-        }
-        return new OfRun(replayer);
-    }
-
-    private static TestReplayer.Test testOf(ExtensionContext context, List<Cluster> clusters, Optional<Replay> replay) {
+    private static ReplayRequest testOf(ExtensionContext context, List<Cluster> clusters, Optional<Replay> replay) {
         Map<String, DataSource> databases = new HashMap<>();
-        List<TestReplayer.Store> stores = new ArrayList<>();
+        List<ReplayRequest.Store> stores = new ArrayList<>();
         for (Object instance : context.getRequiredTestInstances().getAllInstances()) {
             ReflectionSupport.findFields(
                             instance.getClass(),
@@ -239,12 +226,12 @@ public final class Replays implements InvocationInterceptor, AfterTestExecutionC
                     });
         }
         boolean isOnMethod = AnnotationSupport.isAnnotated(context.getRequiredTestMethod(), Replay.class);
-        return new TestReplayer.Test(
+        return new ReplayRequest(
                 context.getRequiredTestClass().getName().replace('$', '.') + "."
                         + context.getRequiredTestMethod().getName(),
                 context.getRequiredTestInstance(),
                 clusters,
-                replay.map(one -> new TestReplayer.Demands(
+                replay.map(one -> new ReplayRequest.Demands(
                         Set.copyOf(List.of(one.atLeastOnce())),
                         one.deadLetters(),
                         Set.copyOf(List.of(one.notSeen())),

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.junit5.internal.manners.RunSettings;
@@ -8,8 +9,10 @@ import io.tidemark.junit5.internal.repeat.Repetitions;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.Incident;
 import io.tidemark.settings.NearMisses;
-import io.tidemark.spi.TestRun;
+import io.tidemark.chaos.internal.killtests.TestRun;
 import java.util.Arrays;
+import io.tidemark.chaos.Chaos;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -35,7 +38,7 @@ public final class TestChecks {
     private TestChecks() {}
 
     /** Runs the test method. The runs of {@link KillEverywhere} depend on each other, so they have no checks. */
-    static void around(ExtensionContext context, TestScope scope, TestRunState run, TestRun.Body method)
+    static void around(ExtensionContext context, TestScope scope, TestRunState run, TestBody method)
             throws Throwable {
         Map<Cluster, NearMisses> clusters = scope.nearMissesInReach();
         NearMisses ofRun = new RunSettings(context::getConfigurationParameter).nearMisses();
@@ -83,8 +86,7 @@ public final class TestChecks {
     public static boolean hasOwnFaults(ExtensionContext test) {
         return Replays.isWanted(test)
                 || AnnotationSupport.isAnnotated(test.getRequiredTestMethod(), KillEverywhere.class)
-                || Stream.of(test.getRequiredTestMethod().getParameterTypes())
-                        .anyMatch(type -> type.getName().equals("io.tidemark.chaos.Chaos"));
+                || List.of(test.getRequiredTestMethod().getParameterTypes()).contains(Chaos.class);
     }
 
     /** Returns a failure of the test method with the facts of its incident, if it has had one. */

@@ -16,8 +16,8 @@
  * clusters. After that, {@code Chaos} heals clusters that continue to run.
  *
  * <ul>
- *   <li>Other modules offer parameters through {@code ParameterProvider}, without a dependency of
- *       {@code fixture-junit5} on them.
+ *   <li>Other modules offer parameters through {@code ParameterProvider}, so that a test loads only the classes of
+ *       those that it uses.
  *   <li>{@code Declarations} finds all clusters that a class, a field, a method or a parameter declares. Several
  *       extensions on one test share its scope, and the first of them resolves the parameters for all.
  *   <li>{@code TestRunState} contains the state of the whole run: clusters that tests reuse, which cluster uses which

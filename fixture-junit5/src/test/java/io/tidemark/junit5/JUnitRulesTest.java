@@ -19,8 +19,8 @@ class JUnitRulesTest {
     private static final ArchRule KEEPS_TO_ITS_SIDE = noClasses()
             .should()
             .dependOnClassesThat()
-            .resideInAnyPackage("io.tidemark.chaos..", "org.apache.kafka..", "org.junit.jupiter.engine..")
-            .because("the module must work without chaos and kafka-clients; provide injected values with a"
+            .resideInAnyPackage("org.apache.kafka..", "org.junit.jupiter.engine..")
+            .because("the module must work without kafka-clients; provide injected values with a"
                     + " io.tidemark.spi.ParameterProvider instead, and keep to JUnit's public API");
 
     private static final ModuleCode MODULE = ModuleCode.ofThisModule();
@@ -43,9 +43,6 @@ class JUnitRulesTest {
                                         "checks that a test can use another version of kafka-clients"),
                                 Map.entry("NestedTestRun", "finds the test engine"),
                                 Map.entry("Injection", "finds the providers of parameters"),
-                                Map.entry("KillInvocations", "finds the module that kills applications"),
-                                Map.entry("Replays", "finds the module that replays tests"),
-                                Map.entry("UnreplayedTests", "finds that module for its report"),
                                 Map.entry("RuleScope", "finds the providers of values for a rule of JUnit 4"),
                                 Map.entry("FailureCopy", "copies an exception of any class"),
                                 Map.entry("FieldAccess", "fills the fields of a test"),

@@ -1,5 +1,6 @@
 package io.tidemark.gallery;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
@@ -11,7 +12,6 @@ import io.tidemark.chaos.internal.replay.TestRecording;
 import io.tidemark.chaos.internal.replay.comparison.Guarantees.Finding;
 import io.tidemark.chaos.internal.replay.report.BurstResult;
 import io.tidemark.chaos.internal.replay.report.TestResult;
-import io.tidemark.internal.modules.TestReplayer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,8 +48,8 @@ record Replayed(TestResult result, Duration duration) {
             List<ProducerRecord<String, String>> input,
             Callable<Boolean> isDone)
             throws Exception {
-        TestReplayer.Test test =
-                new TestReplayer.Test(name, name, List.of(cluster), Optional.empty(), Map.of(), List.of(), patience);
+        ReplayRequest test =
+                new ReplayRequest(name, name, List.of(cluster), Optional.empty(), Map.of(), List.of(), patience);
         try (TestRecording recording = new TestReplays().record(test);
                 TestedApplication application = TestedApplication.on(cluster)) {
             application.startPipeline(pipeline);

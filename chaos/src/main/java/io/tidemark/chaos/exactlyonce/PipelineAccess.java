@@ -1,5 +1,8 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.chaos.internal.killtests.KillSequence;
+import io.tidemark.chaos.internal.killtests.TestRun;
+import java.util.Iterator;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.internal.engine.instances.Routes;
 import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
@@ -28,5 +31,10 @@ public final class PipelineAccess {
     /** Returns pipelines as a replay starts them. */
     public static Program.Factory programsOf(Pipeline.Factory pipelines, RunScope scope, DatabaseLogins logins) {
         return PipelineProgram.factory(scope, PipelineProgram.Work.UNKNOWN, logins, pipelines);
+    }
+
+    /** Returns the runs of a test with a {@link TestedApplication} among its arguments. They are to be played one after the other. */
+    public static Iterator<TestRun> killRuns(KillSequence.Settings settings, String testName) {
+        return new KillSequence(settings, testName, TestedApplication::in).publishingAtEnd();
     }
 }

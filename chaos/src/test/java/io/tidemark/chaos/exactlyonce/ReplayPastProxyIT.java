@@ -1,5 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,8 +9,7 @@ import io.tidemark.chaos.internal.engine.sockets.CountingServer;
 import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.TestRecording;
 import io.tidemark.chaos.internal.replay.report.TestResult;
-import io.tidemark.internal.modules.TestReplayer;
-import io.tidemark.internal.modules.TestReplayer.Demands;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest.Demands;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -64,7 +64,7 @@ class ReplayPastProxyIT {
         private final ExecutorService pool = Executors.newSingleThreadExecutor();
         private final Cluster own = Cluster.builder().brokers(1).start();
         private final TestRecording recording = new TestReplays()
-                .record(new TestReplayer.Test(
+                .record(new ReplayRequest(
                         "other", this, List.of(own), Optional.empty(), Map.of(), List.of(), Duration.ofSeconds(6)));
         private final TestedApplication application = TestedApplication.on(own);
         private boolean hasEnded;
@@ -246,7 +246,7 @@ class ReplayPastProxyIT {
 
     /** Runs a test with one order and its first replay, in the only thread of a test runner. */
     private TestResult replay(Work forEachOrder) throws Exception {
-        TestReplayer.Test test = new TestReplayer.Test(
+        ReplayRequest test = new ReplayRequest(
                 "pays", this, List.of(cluster), demands, Map.of(), List.of(), Duration.ofSeconds(6));
         FutureTask<TestResult> result = new FutureTask<>(() -> {
             try (TestRecording recording = new TestReplays().record(test);

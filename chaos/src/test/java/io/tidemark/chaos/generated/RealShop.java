@@ -1,5 +1,6 @@
 package io.tidemark.chaos.generated;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +14,6 @@ import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.TestRecording;
 import io.tidemark.chaos.internal.replay.report.BurstResult;
 import io.tidemark.chaos.internal.replay.report.TestResult;
-import io.tidemark.internal.modules.TestReplayer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -82,8 +82,8 @@ final class RealShop {
     }
 
     private TestResult runTest(String name, InetSocketAddress service) throws InterruptedException {
-        TestReplayer.Test test =
-                new TestReplayer.Test(name, this, List.of(own), Optional.empty(), Map.of(), List.of(), PATIENCE);
+        ReplayRequest test =
+                new ReplayRequest(name, this, List.of(own), Optional.empty(), Map.of(), List.of(), PATIENCE);
         try (TestReplays replays = new TestReplays();
                 TestRecording recording = replays.record(test);
                 TestedApplication application = TestedApplication.on(own)) {

@@ -40,7 +40,7 @@ import org.springframework.util.FileSystemUtils;
 /**
  * Runs a Spring Boot application for {@code ExactlyOnce} or {@code @KillEverywhere}, with a new context for each start.
  * Its Kafka clients, its data sources, Redis and the services of its {@code ConnectionDetails} connect through the
- * instance's gateway, so a kill cuts them all. This needs {@code tidemark-chaos} on the class path.
+ * instance's gateway, so a kill cuts them all.
  *
  * <p>The property {@code tidemark.route.payments=payments.base-url} also reroutes the address in {@code payments.base-url},
  * under the name {@code payments}. Addresses that {@code tidemark.direct} lists as {@code host:port} stay as they are.

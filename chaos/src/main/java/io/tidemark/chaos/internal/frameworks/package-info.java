@@ -1,5 +1,5 @@
 /**
- * Internal: all that the modules for Spring and Kafka Connect may use of {@code tidemark-chaos}, beside its API.
+ * Internal: the entry points of {@code tidemark-chaos} for the modules for JUnit, Spring and Kafka Connect.
  *
  * <ul>
  *   <li>A pipeline of a framework asks the {@link io.tidemark.chaos.internal.frameworks.InstanceContext} of its instance, and finds the addresses

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.killtests;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.internal.engine.injection.Trial;
 import io.tidemark.chaos.internal.engine.result.Cause;
@@ -9,7 +10,6 @@ import io.tidemark.chaos.internal.engine.result.TrialResult.Outcome;
 import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.internal.time.SystemTime;
-import io.tidemark.spi.TestRun;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,7 +44,7 @@ final class FaultRun implements TestRun {
     }
 
     @Override
-    public String play(List<?> arguments, Body test) throws Throwable {
+    public String play(List<?> arguments, TestBody test) throws Throwable {
         long startNanos = SystemTime.nanos();
         Deployment application = sequence.application.apply(arguments);
         RepeatedRun run = new RepeatedRun(trial, expected, application, test);

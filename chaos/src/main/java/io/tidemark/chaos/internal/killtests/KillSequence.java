@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.killtests;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.chaos.internal.engine.injection.Trial;
 import io.tidemark.chaos.internal.engine.report.RunOutput;
 import io.tidemark.chaos.internal.engine.result.Coverage;
@@ -9,8 +10,8 @@ import io.tidemark.chaos.internal.engine.result.TrialResult;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.requests.ClientFault;
-import io.tidemark.spi.TestRepeater.Settings;
-import io.tidemark.spi.TestRun;
+
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,6 +40,22 @@ public final class KillSequence implements Iterator<TestRun> {
     private long startNanos;
     private int runsAfterTheLimit;
     private boolean isConcluded;
+
+    /**
+     * The part of the test that all runs have in common.
+     *
+     * @param clientId the {@code client.id} of the clients whose requests have faults, or the beginning that their ids
+     *     share; empty for all clients of the application
+     * @param faults the faults to try at each request
+     * @param sameRecords the topics that must have the same records at the end of each run
+     * @param timeLimit the time after which no further run starts
+     */
+    public record Settings(String clientId, Set<ClientFault> faults, Set<String> sameRecords, Duration timeLimit) {
+        public Settings {
+            faults = Set.copyOf(faults);
+            sameRecords = Set.copyOf(sameRecords);
+        }
+    }
 
     /**
      * @param testName the class and the method of the test
@@ -181,7 +198,7 @@ public final class KillSequence implements Iterator<TestRun> {
         }
 
         @Override
-        public String play(List<?> arguments, Body test) {
+        public String play(List<?> arguments, TestBody test) {
             if (fails) {
                 throw new AssertionError(name + ": " + reason);
             }

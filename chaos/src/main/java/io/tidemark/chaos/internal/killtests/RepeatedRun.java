@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.killtests;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.internal.engine.TrialLoop;
 import io.tidemark.chaos.internal.engine.injection.FaultInjector;
@@ -22,7 +23,6 @@ import io.tidemark.internal.explain.causes.LastKill;
 import io.tidemark.internal.modules.ExactClaims;
 import io.tidemark.internal.support.waiting.Interruption;
 import io.tidemark.internal.support.waiting.Wait;
-import io.tidemark.spi.TestRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -51,7 +51,7 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
     private final Deployment application;
     private final Traffic traffic;
     private final Instances instances;
-    private final TestRun.Body test;
+    private final TestBody test;
     private final boolean areRecordsCompared;
     private final Interruption losses = new Interruption();
     private final CompletableFuture<TrialResult> ended = new CompletableFuture<>();
@@ -83,7 +83,7 @@ final class RepeatedRun implements TrialLoop.Run, Workload {
         }
     }
 
-    RepeatedRun(Trial trial, RunWithoutKill expected, Deployment application, TestRun.Body test) {
+    RepeatedRun(Trial trial, RunWithoutKill expected, Deployment application, TestBody test) {
         this.trial = trial;
         this.expected = expected;
         this.application = application;

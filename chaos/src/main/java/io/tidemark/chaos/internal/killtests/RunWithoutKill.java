@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.killtests;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.internal.engine.instances.Instances;
@@ -13,8 +14,7 @@ import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.modules.ExactClaims;
 import io.tidemark.internal.support.names.KnownNames;
-import io.tidemark.spi.TestRepeater.Settings;
-import io.tidemark.spi.TestRun;
+import io.tidemark.chaos.internal.killtests.KillSequence.Settings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,7 @@ final class RunWithoutKill implements TestRun {
     }
 
     @Override
-    public String play(List<?> arguments, Body test) throws Throwable {
+    public String play(List<?> arguments, TestBody test) throws Throwable {
         Deployment application = sequence.application.apply(arguments);
         Cluster cluster = application.cluster;
         Traffic traffic = application.connect(settings.clientId());

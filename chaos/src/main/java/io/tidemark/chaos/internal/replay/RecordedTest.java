@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.replay;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.internal.engine.report.Progress;
@@ -12,8 +13,7 @@ import io.tidemark.chaos.internal.replay.report.TestResult;
 import io.tidemark.chaos.internal.replay.report.TestSummary;
 import io.tidemark.chaos.internal.stores.CannotRestore;
 import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.internal.modules.TestReplayer;
-import io.tidemark.internal.modules.TestReplayer.Demands;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest.Demands;
 import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.names.RunProperties;
 import io.tidemark.internal.support.text.RecordText;
@@ -32,13 +32,13 @@ final class RecordedTest implements TestRecording {
     /** Guarded by the suite. */
     boolean isReplaying;
 
-    private final TestReplayer.Test test;
+    private final ReplayRequest test;
     private final SuiteReplays suite;
     private final Cluster cluster;
     private final OriginalRun own;
     private Optional<ReplayedApplication> ofFramework = Optional.empty();
 
-    RecordedTest(TestReplayer.Test test, Supplier<Optional<ReplayedApplication>> framework, SuiteReplays suite) {
+    RecordedTest(ReplayRequest test, Supplier<Optional<ReplayedApplication>> framework, SuiteReplays suite) {
         this.test = test;
         this.suite = suite;
         this.cluster = test.clusters().get(0);
@@ -64,7 +64,7 @@ final class RecordedTest implements TestRecording {
         return started.isEmpty() ? ofFramework.stream().toList() : started;
     }
 
-    boolean shares(TestReplayer.Test other) {
+    boolean shares(ReplayRequest other) {
         return other.clusters().contains(cluster);
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.replay;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterRecording;
@@ -31,8 +32,7 @@ import io.tidemark.chaos.internal.stores.LastRestore;
 import io.tidemark.chaos.internal.stores.SavedStores;
 import io.tidemark.chaos.internal.stores.StoreGuard;
 import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.internal.modules.TestReplayer;
-import io.tidemark.internal.modules.TestReplayer.Demands;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest.Demands;
 import io.tidemark.internal.support.failures.Mistake;
 import io.tidemark.state.GroupState;
 import java.io.IOException;
@@ -60,7 +60,7 @@ final class TestReplay {
     private static final int MOST_REPETITIONS = 50;
 
     private final String name;
-    private final TestReplayer.Test test;
+    private final ReplayRequest test;
     private final Cluster cluster;
     private final OriginalRun own;
     private final List<ReplayedApplication> applications;
@@ -78,7 +78,7 @@ final class TestReplay {
 
     /** @param firstTests the first test of the run that has caused each set of steps */
     TestReplay(
-            TestReplayer.Test test,
+            ReplayRequest test,
             OriginalRun own,
             List<ReplayedApplication> applications,
             Map<Object, String> firstTests,

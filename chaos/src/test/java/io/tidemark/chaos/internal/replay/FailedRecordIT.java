@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.replay;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static io.tidemark.chaos.internal.replay.SagaService.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -12,7 +13,6 @@ import io.tidemark.chaos.internal.engine.result.Target;
 import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.comparison.Guarantees.Finding;
 import io.tidemark.chaos.internal.replay.report.BurstResult;
-import io.tidemark.internal.modules.TestReplayer;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -118,7 +118,7 @@ class FailedRecordIT {
                         .start();
                 Connection db = DriverManager.getConnection(url);
                 TestRecording recording = new TestReplays()
-                        .record(new TestReplayer.Test(
+                        .record(new ReplayRequest(
                                 form.name(),
                                 this,
                                 List.of(cluster),

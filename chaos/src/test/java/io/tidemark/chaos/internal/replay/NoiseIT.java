@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.replay;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static io.tidemark.chaos.internal.replay.SagaService.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
@@ -11,7 +12,6 @@ import io.tidemark.chaos.exactlyonce.TestedApplication;
 import io.tidemark.chaos.internal.engine.result.Guarantee;
 import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.report.BurstResult;
-import io.tidemark.internal.modules.TestReplayer;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -128,7 +128,7 @@ class NoiseIT {
         try (Cluster cluster = builder.start();
                 Connection db = DriverManager.getConnection(url);
                 TestRecording recording = new TestReplays()
-                        .record(new TestReplayer.Test(
+                        .record(new ReplayRequest(
                                 "clerk",
                                 this,
                                 List.of(cluster),

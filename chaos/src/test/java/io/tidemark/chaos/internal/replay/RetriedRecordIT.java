@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.replay;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static io.tidemark.chaos.internal.replay.SagaService.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +11,6 @@ import io.tidemark.chaos.internal.engine.result.Guarantee;
 import io.tidemark.chaos.internal.engine.result.Target;
 import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.comparison.Guarantees.Finding;
-import io.tidemark.internal.modules.TestReplayer;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -69,7 +69,7 @@ class RetriedRecordIT {
                         .start();
                 Connection db = DriverManager.getConnection(url);
                 TestRecording recording = new TestReplays()
-                        .record(new TestReplayer.Test(
+                        .record(new ReplayRequest(
                                 orders[0],
                                 this,
                                 List.of(cluster),

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.replay;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static io.tidemark.chaos.internal.replay.SagaService.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -13,7 +14,6 @@ import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.SagaService.Form;
 import io.tidemark.chaos.internal.replay.report.BurstResult;
 import io.tidemark.chaos.internal.replay.report.TestResult;
-import io.tidemark.internal.modules.TestReplayer;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;
@@ -142,11 +142,11 @@ class SagaInputIT {
         Cluster.Builder builder = Cluster.builder().brokers(1);
         List.of("events", "shipments", "commands").forEach(name -> builder.topic(name, topic -> topic.partitions(1)));
         // With demands, each burst gets its own faults.
-        var demands = new TestReplayer.Demands(Set.of(), false, Set.of(), Set.of(), true);
+        var demands = new ReplayRequest.Demands(Set.of(), false, Set.of(), Set.of(), true);
         try (Cluster cluster = builder.start();
                 Connection db = DriverManager.getConnection(url);
                 TestRecording recording = new TestReplays()
-                        .record(new TestReplayer.Test(
+                        .record(new ReplayRequest(
                                 "saga",
                                 this,
                                 List.of(cluster),

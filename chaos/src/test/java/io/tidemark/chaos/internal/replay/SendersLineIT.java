@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.replay;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -7,7 +8,6 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
 import io.tidemark.chaos.internal.frameworks.TestReplays;
-import io.tidemark.internal.modules.TestReplayer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -92,7 +92,7 @@ class SendersLineIT {
                         .topic("orders", topic -> topic.partitions(1))
                         .start();
                 TestRecording recording = new TestReplays()
-                        .record(new TestReplayer.Test(
+                        .record(new ReplayRequest(
                                 "mails",
                                 this,
                                 List.of(cluster),

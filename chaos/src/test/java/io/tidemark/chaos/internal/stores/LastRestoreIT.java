@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.stores;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static io.tidemark.chaos.internal.stores.DatabaseServer.POSTGRES;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,7 +14,6 @@ import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.proxy.service.ServiceRequest;
 import io.tidemark.chaos.internal.proxy.service.Witness;
 import io.tidemark.chaos.internal.replay.TestRecording;
-import io.tidemark.internal.modules.TestReplayer;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;
@@ -169,7 +169,7 @@ class LastRestoreIT {
                             .topic("orders", topic -> topic.partitions(1))
                             .start();
                     TestRecording recording = new TestReplays()
-                            .record(new TestReplayer.Test(
+                            .record(new ReplayRequest(
                                     "shop",
                                     new Shop(),
                                     List.of(cluster),

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.stores;
 
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -8,7 +9,6 @@ import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
 import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.TestRecording;
-import io.tidemark.internal.modules.TestReplayer;
 import io.tidemark.requests.FaultKind;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -45,7 +45,7 @@ class OtherWriterIT {
                         .topic("orders", topic -> topic.partitions(1))
                         .start();
                 TestRecording recording = new TestReplays()
-                        .record(new TestReplayer.Test(
+                        .record(new ReplayRequest(
                                 "shop",
                                 this,
                                 List.of(cluster),

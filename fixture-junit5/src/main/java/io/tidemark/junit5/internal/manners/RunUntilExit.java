@@ -1,7 +1,8 @@
 package io.tidemark.junit5.internal.manners;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.internal.support.names.RunProperties;
-import io.tidemark.spi.TestRun;
+import io.tidemark.chaos.internal.killtests.TestRun;
 import java.lang.annotation.Annotation;
 import java.util.Collection;
 import java.util.List;
@@ -12,7 +13,7 @@ public final class RunUntilExit {
     private @Nullable RunReport report;
 
     /** Runs a test. It adds nothing on the JUnit Platform, whose listener is in charge. */
-    public void around(Class<?> testClass, String name, Collection<Annotation> ofMethod, TestRun.Body body)
+    public void around(Class<?> testClass, String name, Collection<Annotation> ofMethod, TestBody body)
             throws Throwable {
         RunProperties.checkSystemProperties();
         RunSettings settings = RunSettings.ofSystem();

@@ -1,7 +1,7 @@
 package io.tidemark.junit5.internal.manners;
 
 import io.tidemark.broker.text.BooleanSetting;
-import io.tidemark.internal.modules.TestReplayer;
+import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.internal.support.names.ProcessConsole;
 import io.tidemark.internal.support.names.ReplayNotice;
 import java.util.Map;
@@ -51,7 +51,7 @@ final class UnreplayedTests implements TestExecutionListener {
                     + ReplayNotice.WHY;
             engines.clear();
             ProcessConsole.println(sentence);
-            ServiceLoader.load(TestReplayer.class).findFirst().ifPresent(replayer -> replayer.remark(sentence));
+            new TestReplays().remark(sentence);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.junit5.internal.repeat;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.internal.content.secrets.Secrets;
@@ -13,7 +14,7 @@ import io.tidemark.junit5.internal.manners.Section;
 import io.tidemark.junit5.internal.manners.TestFindings;
 import io.tidemark.junit5.internal.repeat.HabitSearch.Outcome;
 import io.tidemark.settings.Habit;
-import io.tidemark.spi.TestRun;
+import io.tidemark.chaos.internal.killtests.TestRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -65,7 +66,7 @@ final class HabitCheck {
     }
 
     /** Runs the test method. A backend without habits is refused only afterwards, because that may skip the test and must not hide its failure. */
-    void around(TestRun.Body method) throws Throwable {
+    void around(TestBody method) throws Throwable {
         try {
             method.run();
         } catch (TestAbortedException | UnsupportedByBackendException e) {

@@ -1,5 +1,6 @@
 package io.tidemark.junit5.internal.repeat;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.internal.support.failures.Closing;
@@ -7,7 +8,7 @@ import io.tidemark.internal.support.names.RunProperties;
 import io.tidemark.junit5.internal.manners.TestFindings;
 import io.tidemark.junit5.internal.report.FailureEvidence;
 import io.tidemark.settings.Incident;
-import io.tidemark.spi.TestRun;
+import io.tidemark.chaos.internal.killtests.TestRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -61,7 +62,7 @@ final class IncidentCheck {
     }
 
     /** Runs the test method. */
-    void around(Set<Cluster> clusters, TestRun.Body method) throws Throwable {
+    void around(Set<Cluster> clusters, TestBody method) throws Throwable {
         Optional<IncidentOffer> ordered = order.flatMap(IncidentOffer::parse);
         if (order.isEmpty() && !clusters.isEmpty() && !run.hasTime()) {
             skip("the time of " + IncidentRun.LIMIT + " was over");

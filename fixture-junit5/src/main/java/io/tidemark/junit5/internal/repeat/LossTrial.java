@@ -1,10 +1,11 @@
 package io.tidemark.junit5.internal.repeat;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.internal.habits.nearmiss.Risk;
 import io.tidemark.internal.habits.nearmiss.RiskWatch;
 import io.tidemark.internal.support.waiting.Interruption;
-import io.tidemark.spi.TestRun;
+import io.tidemark.chaos.internal.killtests.TestRun;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,7 @@ record LossTrial(int clusterNumber, Risk risk, long position, long firstRunMs) {
         return clusterNumber + " " + risk + " " + position + " " + firstRunMs;
     }
 
-    void run(List<Cluster> clusters, ExtensionContext test, TestRun.Body method) throws Throwable {
+    void run(List<Cluster> clusters, ExtensionContext test, TestBody method) throws Throwable {
         CompletableFuture<String> loss = new CompletableFuture<>();
         try (RiskWatch _ = risk.provoke(clusters.get(clusterNumber), new RiskWatch.Trial(position, loss::complete));
                 Interruption interruption = new Interruption()) {

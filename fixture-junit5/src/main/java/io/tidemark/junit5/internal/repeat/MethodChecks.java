@@ -1,10 +1,11 @@
 package io.tidemark.junit5.internal.repeat;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.Incident;
 import io.tidemark.settings.NearMisses;
-import io.tidemark.spi.TestRun;
+import io.tidemark.chaos.internal.killtests.TestRun;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -40,9 +41,9 @@ public final class MethodChecks {
      *
      * @param clusters all clusters of the test in a fixed order, none of them with {@link NearMisses#DEFAULT}
      */
-    public void around(Map<Cluster, NearMisses> clusters, TestRun.Body method) throws Throwable {
+    public void around(Map<Cluster, NearMisses> clusters, TestBody method) throws Throwable {
         clusters.keySet().forEach(habits::begin);
-        TestRun.Body watched = () -> habits.around(() -> nearMisses.around(clusters, method));
+        TestBody watched = () -> habits.around(() -> nearMisses.around(clusters, method));
         if (incident.isPresent() && obstacleToIncidents.isEmpty()) {
             incident.get().around(clusters.keySet(), watched);
         } else {

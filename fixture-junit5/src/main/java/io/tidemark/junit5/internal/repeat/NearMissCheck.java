@@ -1,5 +1,6 @@
 package io.tidemark.junit5.internal.repeat;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.backend.Capability;
 import io.tidemark.errors.UnsupportedByBackendException;
@@ -10,7 +11,7 @@ import io.tidemark.internal.habits.nearmiss.RiskWatch;
 import io.tidemark.junit5.internal.manners.Observation;
 import io.tidemark.junit5.internal.manners.Section;
 import io.tidemark.settings.NearMisses;
-import io.tidemark.spi.TestRun;
+import io.tidemark.chaos.internal.killtests.TestRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ final class NearMissCheck {
      *
      * @param clusters all clusters of the test in a fixed order, none of them with {@link NearMisses#DEFAULT}
      */
-    void around(Map<Cluster, NearMisses> clusters, TestRun.Body method) throws Throwable {
+    void around(Map<Cluster, NearMisses> clusters, TestBody method) throws Throwable {
         Optional<LossTrial> trial = repetitions
                 .test()
                 .getConfigurationParameter(LossTrial.PARAMETER)
@@ -64,7 +65,7 @@ final class NearMissCheck {
     }
 
     /** Runs the method before it refuses a backend, because the refusal may skip the test and must not hide its own failure. */
-    private static void requireClock(Map<Cluster, NearMisses> clusters, TestRun.Body method) throws Throwable {
+    private static void requireClock(Map<Cluster, NearMisses> clusters, TestBody method) throws Throwable {
         try {
             clusters.forEach((cluster, consequence) -> {
                 if (consequence != NearMisses.IGNORE) {
@@ -88,7 +89,7 @@ final class NearMissCheck {
         }
     }
 
-    private void watch(Map<Cluster, NearMisses> clusters, TestRun.Body method) throws Throwable {
+    private void watch(Map<Cluster, NearMisses> clusters, TestBody method) throws Throwable {
         List<Watch> watches = new ArrayList<>();
         List<Cluster> numbered = List.copyOf(clusters.keySet());
         long startNanos = System.nanoTime();

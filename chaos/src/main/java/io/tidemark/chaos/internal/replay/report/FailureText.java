@@ -7,7 +7,7 @@ import io.tidemark.chaos.internal.engine.result.Guarantee;
 import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.internal.modules.TestReplayer.Demands;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest.Demands;
 import io.tidemark.requests.FaultKind;
 import java.util.ArrayList;
 import java.util.List;

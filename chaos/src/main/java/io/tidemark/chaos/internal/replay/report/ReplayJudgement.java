@@ -4,7 +4,7 @@ import io.tidemark.chaos.internal.engine.result.Extent;
 import io.tidemark.chaos.internal.engine.result.Guarantee;
 import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.chaos.internal.engine.result.Violation;
-import io.tidemark.internal.modules.TestReplayer.Demands;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest.Demands;
 import io.tidemark.requests.FaultKind;
 import java.util.Collections;
 import java.util.List;

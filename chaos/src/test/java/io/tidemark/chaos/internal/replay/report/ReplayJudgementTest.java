@@ -15,7 +15,7 @@ import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.replay.comparison.Difference;
 import io.tidemark.chaos.internal.replay.comparison.Guarantees.Finding;
 import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.internal.modules.TestReplayer.Demands;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest.Demands;
 import io.tidemark.requests.FaultKind;
 import java.util.List;
 import java.util.Set;

@@ -1,18 +1,9 @@
-package io.tidemark.spi;
+package io.tidemark.chaos.internal.killtests;
 
-import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import java.util.List;
 
-/**
- * One run of a test that a {@link TestRepeater} repeats.
- *
- * <pre>{@code
- * if (run.reasonToSkip().isEmpty()) {
- *     run.play(arguments, () -> method.invoke(instance, arguments));
- * }
- * }</pre>
- */
-@ApiStatus.Experimental
+/** One run of a test in a {@link KillSequence}. */
 public interface TestRun {
     /** Returns the name for reports, for example {@code killed after OFFSET_COMMIT 1}. */
     String name();
@@ -29,12 +20,5 @@ public interface TestRun {
      * @return the reason why this run shows nothing, for example because its fault did not occur; empty if it does
      * @throws Throwable the failure of the test; the message says which fault led to it
      */
-    String play(List<?> arguments, Body test) throws Throwable;
-
-    /** The test method. */
-    @FunctionalInterface
-    interface Body {
-        /** Runs the method once. */
-        void run() throws Throwable;
-    }
+    String play(List<?> arguments, TestBody test) throws Throwable;
 }
