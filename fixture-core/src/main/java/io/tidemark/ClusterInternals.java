@@ -1,5 +1,13 @@
 package io.tidemark;
 
+import io.tidemark.state.TimelineEvent.Kind;
+import io.tidemark.internal.content.files.RecordScan;
+import io.tidemark.internal.content.files.StoredSegment;
+import io.tidemark.internal.observe.inspection.PartitionInspection;
+import io.tidemark.state.PartitionState;
+import io.tidemark.backend.Capability;
+import io.tidemark.internal.lifecycle.AddressFaults;
+import java.util.Optional;
 import io.tidemark.broker.faults.network.LinkScope;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.lifecycle.RunningCluster;
@@ -69,5 +77,68 @@ public final class ClusterInternals {
      */
     public static ClusterHabits habits(Cluster cluster, Set<Habit> habits, Predicate<String> isSpared) {
         return ClusterHabits.on(cluster, habits, isSpared);
+    }
+
+    /** Returns true if a port is that of a broker, or of the one bootstrap address. */
+    public static boolean leadsToBroker(Cluster cluster, int port) {
+        return cluster.brokers().stream().anyMatch(broker -> broker.address().endsWith(":" + port))
+                || (cluster.running().control().capabilities().contains(Capability.MANAGE)
+                        && addressFaults(cluster).isBootstrapPort(port));
+    }
+
+    public static AddressFaults addressFaults(Cluster cluster) {
+        return cluster.running().addressFaults();
+    }
+
+    /** Returns the one bootstrap address, and gives it to the clients that are injected from now on. */
+    public static String useOneAddress(Cluster cluster) {
+        String address = addressFaults(cluster).bootstrapAddress();
+        cluster.attachments.put(AddressFaults.class, address);
+        return address;
+    }
+
+    /** Returns the address for injected clients; empty if they get those of the brokers. */
+    public static Optional<String> addressOfInjectedClients(Cluster cluster) {
+        return Optional.ofNullable((String) cluster.attachments.get(AddressFaults.class));
+    }
+
+    /** Selects the records of {@link PartitionHandle#recordsOn}. */
+    public static RecordScan recordsOn(PartitionHandle partition, int brokerId, PartitionState state) {
+        return partition.decoded(partition.inspection().on(brokerId, state));
+    }
+
+    /** Selects the records of {@link PartitionHandle#readCommittedRecords}. */
+    public static RecordScan readCommitted(PartitionHandle partition, PartitionState state) {
+        ClusterWork.localClients(partition.cluster()).noteUse(partition.topic());
+        return partition.readable(state, true);
+    }
+
+    /** Returns the segments of {@link ReplicaSegments#snapshot}, whose records are not read yet. */
+    public static List<StoredSegment> segments(ReplicaSegments segments, PartitionState state) {
+        return segments.stored(state);
+    }
+
+    public static PartitionInspection inspection(PartitionHandle partition) {
+        return partition.inspection();
+    }
+
+    /** Returns false if no node answers, which says nothing about the name. */
+    public static boolean isMissing(PartitionHandle partition) {
+        try {
+            return partition.snapshotIfPresent().isEmpty();
+        } catch (IllegalStateException e) {
+            return false;
+        }
+    }
+
+    public static boolean hasNeverExisted(PartitionHandle partition) {
+        return isMissing(partition) && !hasExisted(partition);
+    }
+
+    /** A test may check that the offsets of a deleted topic are gone. */
+    private static boolean hasExisted(PartitionHandle partition) {
+        return partition.cluster().timeline().stream()
+                .anyMatch(
+                        event -> event.kind() == Kind.LEADER && event.subject().equals(partition.toString()));
     }
 }

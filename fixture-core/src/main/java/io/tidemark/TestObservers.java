@@ -28,7 +28,7 @@ final class TestObservers {
     void onDeclared(DeclaredObserver observer) {
         open.removeIf(earlier -> earlier.observer().isClosed());
         open.add(new Open(observer, RunningTests.of(cluster).candidates()));
-        if (!observer.topic().isEmpty() && PartitionExistence.isMissing(partitionOf(observer))) {
+        if (!observer.topic().isEmpty() && ClusterInternals.isMissing(partitionOf(observer))) {
             TestMistakes.of(cluster).suspect(() -> mistakeOf(observer));
         }
     }
@@ -57,7 +57,7 @@ final class TestObservers {
 
     private Optional<Mistake> mistakeOf(DeclaredObserver observer) {
         PartitionHandle partition = partitionOf(observer);
-        if (observer.hasSeenAMessage() || !PartitionExistence.hasNeverExisted(partition)) {
+        if (observer.hasSeenAMessage() || !ClusterInternals.hasNeverExisted(partition)) {
             return Optional.empty();
         }
         return Optional.of(new Mistake(

@@ -10,7 +10,7 @@ import io.tidemark.broker.protocol.message.CreateTopicsResponse;
 import io.tidemark.broker.protocol.message.ListPartitionReassignmentsRequest;
 import io.tidemark.broker.quota.QuotaKey;
 import io.tidemark.internal.content.security.ServedCertificate;
-import io.tidemark.internal.habits.effects.LogAccess;
+import io.tidemark.internal.audit.LogAccess;
 import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.security.Security;

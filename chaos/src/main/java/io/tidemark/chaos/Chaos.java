@@ -2,7 +2,7 @@ package io.tidemark.chaos;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccess;
-import io.tidemark.ClusterAddresses;
+import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterCertificates;
 import io.tidemark.ClusterLinks;
 import io.tidemark.ClusterNode;
@@ -358,7 +358,7 @@ public final class Chaos implements AutoCloseable {
     }
 
     private AddressFaults addresses() {
-        return ClusterAddresses.faultsOf(cluster);
+        return ClusterInternals.addressFaults(cluster);
     }
 
     private List<Integer> brokerIds() {

@@ -1,8 +1,8 @@
 package io.tidemark.chaos;
 
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.internal.habits.incidents.Strike;
-import io.tidemark.internal.habits.incidents.Target;
+import io.tidemark.chaos.internal.strikes.Strike;
+import io.tidemark.internal.audit.Target;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.stream.Collectors;

@@ -17,13 +17,15 @@ import java.util.Set;
 final class Parts {
     private enum Part {
         CLOCK,
+        TABLES(CLOCK),
         FAULTS(CLOCK),
-        PROXY(CLOCK),
+        PROXY(CLOCK, TABLES),
         ENGINE(CLOCK, FAULTS, PROXY),
-        STORES(CLOCK, PROXY, ENGINE),
+        STORES(CLOCK, TABLES, PROXY, ENGINE),
         REPLAY(CLOCK, FAULTS, PROXY, ENGINE, STORES),
-        NUMBERED_VERDICT(CLOCK, FAULTS, PROXY, ENGINE),
+        NUMBERED_VERDICT(CLOCK, TABLES, FAULTS, PROXY, ENGINE),
         KILL_TESTS(CLOCK, FAULTS, PROXY, ENGINE),
+        SUITE(CLOCK, TABLES, FAULTS, ENGINE),
         ENTRY_POINTS(CLOCK, FAULTS, PROXY, ENGINE, STORES, REPLAY, NUMBERED_VERDICT, KILL_TESTS);
 
         @SuppressWarnings("ImmutableEnumChecker") // Set.of is immutable.
@@ -37,15 +39,18 @@ final class Parts {
     /** The part of each package. A subpackage belongs to its parent, except those of the root. */
     private static final Map<String, Part> TABLE = Map.ofEntries(
             entry("internal.time", Part.CLOCK),
+            entry("internal.tables", Part.TABLES),
             entry("", Part.FAULTS),
             entry("schedule", Part.FAULTS),
             entry("history", Part.FAULTS),
+            entry("internal.strikes", Part.FAULTS),
             entry("internal.proxy", Part.PROXY),
             entry("internal.engine", Part.ENGINE),
             entry("internal.stores", Part.STORES),
             entry("internal.replay", Part.REPLAY),
             entry("internal.numbered", Part.NUMBERED_VERDICT),
             entry("internal.killtests", Part.KILL_TESTS),
+            entry("internal.suite", Part.SUITE),
             entry("exactlyonce", Part.ENTRY_POINTS),
             entry("internal.frameworks", Part.ENTRY_POINTS));
 

@@ -3,7 +3,7 @@ package io.tidemark.assertions;
 import io.tidemark.Cluster;
 import io.tidemark.TestMistakes;
 import io.tidemark.broker.types.ApiStatus;
-import io.tidemark.internal.habits.incidents.Audit;
+import io.tidemark.internal.audit.Audit;
 import io.tidemark.internal.support.failures.Mistake;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package io.tidemark.assertions;
 
-import io.tidemark.PartitionExistence;
+import io.tidemark.ClusterInternals;
 import io.tidemark.PartitionHandle;
 import io.tidemark.TestMistakes;
 import io.tidemark.internal.support.failures.Mistake;
@@ -12,13 +12,13 @@ final class MissingPartition {
 
     /** Decides at the end of the test, which may create the topic later: {@code orders-se} beside {@code orders-es} is no mistake. */
     static void suspect(String assertion, PartitionHandle partition) {
-        if (PartitionExistence.isMissing(partition)) {
+        if (ClusterInternals.isMissing(partition)) {
             TestMistakes.of(partition.cluster()).suspect(() -> mistakeOf(assertion, partition));
         }
     }
 
     private static Optional<Mistake> mistakeOf(String assertion, PartitionHandle partition) {
-        if (!PartitionExistence.hasNeverExisted(partition)) {
+        if (!ClusterInternals.hasNeverExisted(partition)) {
             return Optional.empty();
         }
         return Optional.of(new Mistake(

@@ -1,7 +1,7 @@
 package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
-import io.tidemark.ClusterLogs;
+import io.tidemark.ClusterInternals;
 import io.tidemark.PartitionHandle;
 import io.tidemark.assertions.TopicAssert.Partitions;
 import io.tidemark.backend.Capability;
@@ -269,7 +269,7 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
     private PartitionAssert checkEnd(Expectation<PartitionState> expectation, long offset) {
         check(expectation);
         ExactClaims.of(cluster()).onPassed(actual.topic(), () -> {
-            if (ClusterLogs.readCommitted(actual, actual.snapshot()).count() > offset) {
+            if (ClusterInternals.readCommitted(actual, actual.snapshot()).count() > offset) {
                 check(partition(), expectation, null);
             }
         });

@@ -1,6 +1,6 @@
 package io.tidemark.assertions;
 
-import io.tidemark.ClusterLogs;
+import io.tidemark.ClusterInternals;
 import io.tidemark.PartitionHandle;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.NotYet;
@@ -31,7 +31,7 @@ record ReplicaLogs(PartitionState state, Optional<String> difference) {
     private static LogComparison.Replica replica(PartitionHandle partition, int brokerId, PartitionState state) {
         return new LogComparison.Replica(
                 brokerId,
-                ClusterLogs.on(partition, brokerId, state)
+                ClusterInternals.recordsOn(partition, brokerId, state)
                         .below(state.highWatermark().orElseThrow()));
     }
 

@@ -1,7 +1,7 @@
 package io.tidemark.assertions;
 
 import io.tidemark.Cluster;
-import io.tidemark.ClusterLogs;
+import io.tidemark.ClusterInternals;
 import io.tidemark.ReplicaSegments;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.Never;
@@ -191,7 +191,7 @@ public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaS
     private Optional<Segments> look() {
         return actual.partition()
                 .snapshotIfPresent()
-                .map(partition -> new Segments(partition, ClusterLogs.segments(actual, partition)))
+                .map(partition -> new Segments(partition, ClusterInternals.segments(actual, partition)))
                 .filter(segments -> !segments.all().isEmpty());
     }
 

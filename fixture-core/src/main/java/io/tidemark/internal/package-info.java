@@ -11,7 +11,7 @@
  *   <li>{@code observe}: snapshots, the timeline, metrics, recordings, and whether a cluster is quiet
  *   <li>{@code lifecycle}: starts, changes, heals, resets and stops a cluster
  *   <li>{@code explain}: finds the causes of a failure, and shows them
- *   <li>{@code habits}: the effects of redelivery, and near misses
+ *   <li>{@code audit}: what became of the writes and the consumers, and whose they are
  *   <li>{@code modules}: what the fixture and Tidemark's other modules need of each other
  * </ol>
  */

@@ -9,7 +9,6 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
-import io.tidemark.internal.habits.effects.Judgement;
 import io.tidemark.internal.stray.OutsideOfGroups;
 import io.tidemark.internal.support.UsesLaterGroup;
 import io.tidemark.rules.GeneralRules;
@@ -53,16 +52,9 @@ class FixtureCoreRulesTest {
             .because("a cluster starts where kafka-clients is not on the class path; hand clients out from"
                     + " io.tidemark.clients");
 
-    private static final ArchRule KNOWS_NO_HABIT = noClasses()
-            .should()
-            .dependOnClassesThat()
-            .resideInAPackage("io.tidemark.internal.habits.effects")
-            .because(
-                    "verdicts and replays read tables too; keep what judges a redelivery in io.tidemark.internal.habits.effects");
-
     /** The groups of packages below {@code io.tidemark.internal}. Each may use only those before it. */
     private static final List<String> GROUPS = Stream.of(
-                    "support", "content", "clients", "nodes", "observe", "lifecycle", "explain", "habits", "modules")
+                    "support", "content", "clients", "nodes", "observe", "lifecycle", "explain", "audit", "modules")
             .map(group -> "io.tidemark.internal." + group + "..")
             .toList();
 
@@ -156,11 +148,6 @@ class FixtureCoreRulesTest {
     }
 
     @Test
-    void readsTablesWithoutTheHabitOfRedelivery() {
-        KNOWS_NO_HABIT.check(MODULE.classes().that(resideInAPackage("io.tidemark.internal.content.tables")));
-    }
-
-    @Test
     void keepsTheOrderOfTheInternalGroups() {
         INTERNAL_CLASSES_ARE_IN_GROUPS.check(MODULE.classes());
         GROUPS_KEEP_THEIR_ORDER.check(MODULE.classes());
@@ -184,12 +171,10 @@ class FixtureCoreRulesTest {
         assertThatThrownBy(() -> KNOWS_NOTHING_ABOVE_IT.check(violating)).hasMessageContaining("ParameterProvider");
         assertThatThrownBy(() -> KEEPS_TO_KAFKAS_PUBLIC_API.check(violating)).hasMessageContaining("ProducerBatch");
         assertThatThrownBy(() -> KAFKA_CLIENTS_IS_OPTIONAL.check(violating)).hasMessageContaining("ProducerBatch");
-        assertThatThrownBy(() -> KNOWS_NO_HABIT.check(violating)).hasMessageContaining("Judgement");
     }
 
     /** Breaks the architecture rules on purpose. */
     static class Violating {
         final Class<?> batch = ProducerBatch.class;
-        final Class<?> judgement = Judgement.class;
     }
 }

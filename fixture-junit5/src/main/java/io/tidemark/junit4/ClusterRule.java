@@ -3,7 +3,7 @@ package io.tidemark.junit4;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.junit5.internal.manners.UnreplayedAnnotation;
+import io.tidemark.junit5.internal.runners.UnreplayedAnnotation;
 import io.tidemark.settings.BackendType;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -4,7 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.RunningTests;
 import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.junit5.internal.frameworks.SpringContexts;
-import io.tidemark.junit5.internal.report.FailureEvidence;
+import io.tidemark.internal.explain.failure.FailureEvidence;
 import io.tidemark.spi.InjectionPoint;
 import io.tidemark.spi.InjectionScope;
 import io.tidemark.spi.ParameterProvider;

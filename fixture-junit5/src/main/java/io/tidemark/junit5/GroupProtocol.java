@@ -20,7 +20,7 @@ public enum GroupProtocol {
      */
     CONSUMER("consumer");
 
-    static final String SETTING = "group.protocol";
+    public static final String SETTING = "group.protocol";
 
     private final String value;
 
@@ -29,7 +29,7 @@ public enum GroupProtocol {
     }
 
     /** Returns the value of the setting {@code group.protocol}. */
-    String value() {
+    public String value() {
         return value;
     }
 }

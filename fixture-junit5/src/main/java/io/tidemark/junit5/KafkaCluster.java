@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.schemas.Schema;

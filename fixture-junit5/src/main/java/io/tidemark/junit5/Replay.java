@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.junit5.internal.extension.Replays;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.requests.FaultKind;
 import java.lang.annotation.Documented;

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,16 +30,16 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 @ApiStatus.Stable
 public sealed class UnsupportedTestExtension
         implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler
-        permits ClusterExtension, KafkaClusterExtension {
+        permits ClusterExtension {
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw KafkaClusterExtension.runOf(context).reported(failure);
+        throw KafkaClusterExtension.abortedIfUnsupported(context, failure);
     }
 
     @Override
     public void handleBeforeAllMethodExecutionException(ExtensionContext context, Throwable failure) throws Throwable {
-        throw KafkaClusterExtension.runOf(context).reported(failure);
+        throw KafkaClusterExtension.abortedIfUnsupported(context, failure);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.junit5.internal.extension.TestRunState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

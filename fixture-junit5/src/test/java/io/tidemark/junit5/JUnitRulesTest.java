@@ -46,11 +46,15 @@ class JUnitRulesTest {
                                 Map.entry("RuleScope", "finds the providers of values for a rule of JUnit 4"),
                                 Map.entry("FailureCopy", "copies an exception of any class"),
                                 Map.entry("FieldAccess", "fills the fields of a test"),
-                                Map.entry("EvidenceName", "tells overloaded test methods apart"),
+                                Map.entry("JupiterEvidence", "tells overloaded test methods apart"),
                                 Map.entry(
                                         "ClusterOffers",
                                         "reaches the listener of the runner from the class loader of Quarkus"),
                                 Map.entry("ListenedTest", "reads an annotation of that class loader")),
+                        GeneralRules.NO_PACKAGE_CYCLES,
+                        Map.of(
+                                "io.tidemark.junit5 -> io.tidemark.junit5.internal.extension",
+                                "each annotation names the extension that reads it"),
                         GeneralRules.NO_STATIC_STATE,
                         Map.of(
                                 "StartedClusters",

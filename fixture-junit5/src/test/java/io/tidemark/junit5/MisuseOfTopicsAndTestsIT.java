@@ -1,5 +1,6 @@
 package io.tidemark.junit5;
 
+import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;

@@ -133,22 +133,26 @@ class UnusedFeaturesTest {
                 "io.tidemark.connect",
                 "io.tidemark.internal.explain.causes",
                 "io.tidemark.internal.explain.evidence",
-                "io.tidemark.internal.habits.effects",
+                "io.tidemark.chaos.internal.suite.effects",
+"io.tidemark.internal.audit",
                 "io.tidemark.evidence",
                 "io.tidemark.internal.support.html",
                 "io.tidemark.internal.support.http",
                 "io.tidemark.internal.support.json",
                 "io.tidemark.junit5.internal.bytecode",
-                "io.tidemark.junit5.internal.manners.ReportOutput",
-                "io.tidemark.junit5.internal.manners.RunReport",
-                "io.tidemark.junit5.internal.repeat",
-                "io.tidemark.internal.habits.nearmiss",
+                "io.tidemark.chaos.internal.suite.report.ReportOutput",
+                "io.tidemark.chaos.internal.suite.report.RunReport",
+                "io.tidemark.chaos.internal.suite.habits",
+"io.tidemark.chaos.internal.suite.incidents",
+"io.tidemark.chaos.internal.suite.repeat",
+                "io.tidemark.chaos.internal.suite.nearmiss",
                 "io.tidemark.internal.explain.livepage",
                 "io.tidemark.internal.observe.quiet",
                 "io.tidemark.internal.observe.recording",
                 "io.tidemark.registry",
                 "io.tidemark.internal.content.secrets",
-                "io.tidemark.internal.content.tables",
+                "io.tidemark.chaos.internal.engine",
+"io.tidemark.internal.content.fields",
                 "org.apache.avro"
             })
     void noClassOfAFeatureIsLoadedExceptTheProviderOfItsParameters(String prefix) {
@@ -161,7 +165,7 @@ class UnusedFeaturesTest {
 
     @Test
     void theReportOfAFailureOnlyNotesWhichTestRuns() {
-        assertThat(loadedFrom("io.tidemark.junit5.internal.report."))
+        assertThat(loadedFrom("io.tidemark.internal.explain.failure."))
                 .containsOnly("EvidenceName", "FailureEvidence", "ParallelTests", "ParallelTests$Run");
     }
 

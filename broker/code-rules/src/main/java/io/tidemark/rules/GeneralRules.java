@@ -82,9 +82,10 @@ public final class GeneralRules {
 
     public static final CodeRule CONSTRUCTOR_PARAMETERS = Sizes.constructors(8);
     public static final CodeRule NO_PACKAGE_CYCLES = PackageCycles.rule();
+    public static final CodeRule OFFERED_PACKAGES = Exports.rule();
 
     static final List<CodeRule> ALL = List.of(
-            NULL_MARKED, NO_STATIC_STATE, NO_REFLECTION, GUARDED_HTTP, CONSTRUCTOR_PARAMETERS, NO_PACKAGE_CYCLES);
+            NULL_MARKED, NO_STATIC_STATE, NO_REFLECTION, GUARDED_HTTP, CONSTRUCTOR_PARAMETERS, NO_PACKAGE_CYCLES, OFFERED_PACKAGES);
 
     private GeneralRules() {}
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -41,6 +42,7 @@ class GeneralRulesTest {
                 Arguments.of(GeneralRules.GUARDED_HTTP, "ServesHttp.create"),
                 Arguments.of(GeneralRules.CONSTRUCTOR_PARAMETERS, "TakesManyArguments.<init>"),
                 Arguments.of(GeneralRules.NO_PACKAGE_CYCLES, "Cycle detected"),
+                Arguments.of(GeneralRules.OFFERED_PACKAGES, "UsesOtherModule uses io.tidemark.rules.other.internal"),
                 Arguments.of(Reachability.from(PACKAGE + ".program.Program"), "refers to OnlyForTests"));
     }
 
@@ -70,6 +72,16 @@ class GeneralRulesTest {
         assertThatThrownBy(() -> rule.check(VIOLATING, Map.of(exception, "reason", "a -> b", "old reason")))
                 .hasMessageContaining("Delete the exception for [a -> b]")
                 .hasMessageContaining("old reason");
+    }
+
+    @Test
+    void offerCountsOnlyForItsModulesAndWhileItIsUsed() {
+        List<String> lines = List.of("io.tidemark.rules.other.internal to chaos, spring", "io.tidemark.internal.idle to spring");
+
+        assertThat(Exports.violations(VIOLATING, Exports.offersTo("chaos", lines))).isEmpty();
+        assertThat(Exports.violations(VIOLATING, Exports.offersTo("connect", lines))).singleElement().asString().contains("not offered");
+        assertThat(Exports.violations(VIOLATING, Exports.offersTo("spring", lines)))
+                .containsExactly("io.tidemark.internal.idle is offered to this module, which does not use it");
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.broker.text.UserText;
-import io.tidemark.internal.habits.effects.Names;
+import io.tidemark.internal.content.fields.Names;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

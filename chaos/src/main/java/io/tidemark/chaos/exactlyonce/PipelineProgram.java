@@ -1,7 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import io.tidemark.Cluster;
-import io.tidemark.ClusterAddresses;
+import io.tidemark.ClusterInternals;
 import io.tidemark.chaos.internal.engine.instances.Bypasses;
 import io.tidemark.chaos.internal.engine.instances.Routes;
 import io.tidemark.chaos.internal.engine.instances.WatchedInstance;
@@ -57,7 +57,7 @@ record PipelineProgram(Pipeline pipeline, Optional<WatchedInstance> watched) imp
 
         @Override
         public boolean isOfCluster(int port) {
-            return ClusterAddresses.leadsToBroker(run.cluster(), port);
+            return ClusterInternals.leadsToBroker(run.cluster(), port);
         }
     }
 

@@ -5,7 +5,7 @@ import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterNode;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.InternalTopics;
-import io.tidemark.internal.habits.incidents.AimedIncident;
+import io.tidemark.chaos.internal.strikes.AimedIncident;
 import io.tidemark.state.PartitionState;
 import java.time.Duration;
 import java.util.List;

@@ -19,7 +19,7 @@ import io.tidemark.chaos.internal.numbered.twins.Sample;
 import io.tidemark.chaos.internal.numbered.twins.Snapshot;
 import io.tidemark.chaos.internal.numbered.twins.Write;
 import io.tidemark.chaos.internal.time.Time;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

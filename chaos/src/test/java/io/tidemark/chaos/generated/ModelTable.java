@@ -3,7 +3,7 @@ package io.tidemark.chaos.generated;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.OldRows;
 import io.tidemark.chaos.internal.engine.effects.Place;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;

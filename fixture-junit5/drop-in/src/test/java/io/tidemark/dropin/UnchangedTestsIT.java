@@ -3,7 +3,7 @@ package io.tidemark.dropin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import io.tidemark.internal.habits.effects.Application;
+import io.tidemark.internal.audit.origins.Application;
 import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.nio.file.Path;
@@ -118,12 +118,8 @@ class UnchangedTestsIT {
         }
 
         @Test
-        void isKnown() throws Exception {
-            Object judged = ReflectionTestUtils.invokeMethod(
-                    Class.forName("io.tidemark.internal.habits.effects.JudgedCluster"), "of", DropIn.cluster());
-            Application application = (Application) ReflectionTestUtils.getField(judged, "application");
-
-            assertThat(application.databases()).containsOnlyKeys("bills");
+        void isKnown() {
+            assertThat(Application.of(DropIn.cluster()).databases()).containsOnlyKeys("bills");
         }
     }
 

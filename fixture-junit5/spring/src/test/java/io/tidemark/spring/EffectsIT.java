@@ -3,9 +3,9 @@ package io.tidemark.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
-import io.tidemark.internal.habits.effects.JudgedHabits;
-import io.tidemark.internal.habits.effects.Judgement;
-import io.tidemark.internal.habits.effects.Judgement.Kind;
+import io.tidemark.chaos.internal.suite.effects.JudgedHabits;
+import io.tidemark.chaos.internal.suite.effects.Judgement;
+import io.tidemark.chaos.internal.suite.effects.Judgement.Kind;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.settings.Habit;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterPage;
-import io.tidemark.junit5.DeclaredClusters;
+import io.tidemark.junit5.internal.extension.DeclaredClusters;
 import io.tidemark.junit5.KafkaCluster;
 import java.net.URI;
 import org.junit.jupiter.api.Test;

@@ -119,18 +119,18 @@ final class TransactionMutations {
                     "a rejected marker counts as written",
                     "INV-44",
                     "transaction/markers/MarkerSender",
-                    "                    place(marker);\n                    return false;",
-                    "                    onWritten(marker);\n                    return true;"),
+                    "                    place(marker);\n                    yield false;",
+                    "                    onWritten(marker);\n                    yield true;"),
             new Mutation(
                     "an abort does not wait for the leader of a new offsets topic",
                     "INV-44",
                     "transaction/markers/MarkerSender",
-                    "switch (error) {",
+                    "return switch (error) {",
                     "boolean isNew = marker.partition().topic().startsWith(\"__\")\n"
                             + "&& image.get().topics().partition(marker.partition()).partitionEpoch() == 0;\n"
                             + "boolean isSkipped = isNew && error == ErrorCode.NOT_LEADER_OR_FOLLOWER\n"
                             + "&& !marker.transaction().markers().isCommit();\n"
-                            + "switch (isSkipped ? ErrorCode.NONE : error) {"),
+                            + "return switch (isSkipped ? ErrorCode.NONE : error) {"),
             new Mutation(
                     "an abort marker is not written for a producer that has only markers in its epoch",
                     "INV-44",

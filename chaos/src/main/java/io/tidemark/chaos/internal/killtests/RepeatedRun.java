@@ -21,7 +21,7 @@ import io.tidemark.chaos.internal.engine.waiting.ApplicationWait;
 import io.tidemark.chaos.internal.proxy.Gateways;
 import io.tidemark.internal.explain.causes.LastKill;
 import io.tidemark.internal.modules.ExactClaims;
-import io.tidemark.internal.support.waiting.Interruption;
+import io.tidemark.chaos.internal.engine.run.Interruption;
 import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.List;

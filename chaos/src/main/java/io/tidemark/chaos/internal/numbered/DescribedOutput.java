@@ -20,7 +20,7 @@ import io.tidemark.chaos.internal.numbered.described.Observation.Output;
 import io.tidemark.chaos.internal.numbered.described.Promise;
 import io.tidemark.chaos.internal.numbered.trials.PromiseCheck;
 import io.tidemark.chaos.internal.numbered.trials.RunState;
-import io.tidemark.internal.habits.effects.Fields;
+import io.tidemark.internal.content.fields.Fields;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -20,7 +20,7 @@ import io.tidemark.chaos.internal.numbered.twins.Sample;
 import io.tidemark.chaos.internal.numbered.twins.Snapshot;
 import io.tidemark.chaos.internal.numbered.twins.Write;
 import io.tidemark.chaos.internal.time.SystemTime;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.tidemark.chaos.internal.replay;
 import io.tidemark.chaos.internal.engine.instances.StartedInstance;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import io.tidemark.chaos.internal.replay.loop.Noise;
-import io.tidemark.internal.habits.effects.Subjects;
+import io.tidemark.internal.audit.origins.Subjects;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
 import java.util.HashMap;

@@ -28,7 +28,7 @@ import io.tidemark.chaos.internal.stores.SavedStores;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.content.secrets.KnownSecrets;
-import io.tidemark.internal.habits.effects.Fields;
+import io.tidemark.internal.content.fields.Fields;
 import io.tidemark.state.PartitionState;
 import io.tidemark.state.ReplicaRecord;
 import java.net.HttpURLConnection;

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.stores;
 
 import io.tidemark.chaos.internal.proxy.sql.SqlName;
-import io.tidemark.internal.content.tables.ObjectName;
+import io.tidemark.chaos.internal.tables.ObjectName;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;

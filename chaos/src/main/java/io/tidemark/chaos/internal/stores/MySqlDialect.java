@@ -3,8 +3,8 @@ package io.tidemark.chaos.internal.stores;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.internal.stores.SqlShape.Column;
-import io.tidemark.internal.content.tables.ObjectName;
-import io.tidemark.internal.content.tables.SqlProduct;
+import io.tidemark.chaos.internal.tables.ObjectName;
+import io.tidemark.chaos.internal.tables.SqlProduct;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HexFormat;

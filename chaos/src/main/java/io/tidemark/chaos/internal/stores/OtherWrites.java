@@ -1,6 +1,6 @@
 package io.tidemark.chaos.internal.stores;
 
-import io.tidemark.internal.content.tables.ObjectName;
+import io.tidemark.chaos.internal.tables.ObjectName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

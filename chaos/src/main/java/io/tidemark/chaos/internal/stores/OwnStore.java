@@ -6,7 +6,7 @@ import io.tidemark.chaos.internal.engine.content.ObjectJson;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.internal.habits.effects.Fields;
+import io.tidemark.internal.content.fields.Fields;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.internal.engine.content.BinaryValues;
 import io.tidemark.chaos.internal.engine.effects.Effect;
-import io.tidemark.internal.habits.effects.Fields;
+import io.tidemark.internal.content.fields.Fields;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

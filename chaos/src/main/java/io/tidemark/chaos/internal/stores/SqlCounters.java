@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.stores;
 
 import io.tidemark.chaos.internal.stores.SqlDialect.Counter;
-import io.tidemark.internal.content.tables.ObjectName;
+import io.tidemark.chaos.internal.tables.ObjectName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;

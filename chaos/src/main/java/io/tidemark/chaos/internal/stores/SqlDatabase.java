@@ -3,7 +3,7 @@ package io.tidemark.chaos.internal.stores;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.proxy.sql.SqlName;
-import io.tidemark.internal.content.tables.ObjectName;
+import io.tidemark.chaos.internal.tables.ObjectName;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.tidemark.chaos.internal.stores;
 
-import io.tidemark.internal.content.tables.ObjectName;
+import io.tidemark.chaos.internal.tables.ObjectName;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;

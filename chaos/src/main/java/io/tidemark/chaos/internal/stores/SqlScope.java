@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.stores;
 
 import io.tidemark.chaos.internal.stores.SqlReach.Verb;
-import io.tidemark.internal.content.tables.ObjectName;
+import io.tidemark.chaos.internal.tables.ObjectName;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

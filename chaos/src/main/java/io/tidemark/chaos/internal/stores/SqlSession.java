@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.stores;
 
 import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
-import io.tidemark.internal.content.tables.BorrowedConnection;
-import io.tidemark.internal.content.tables.SqlProduct;
+import io.tidemark.chaos.internal.tables.BorrowedConnection;
+import io.tidemark.chaos.internal.tables.SqlProduct;
 import java.net.InetSocketAddress;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;

@@ -3,8 +3,8 @@ package io.tidemark.chaos.internal.stores;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.internal.engine.effects.Effect;
-import io.tidemark.internal.content.tables.ObjectName;
-import io.tidemark.internal.content.tables.ValueText;
+import io.tidemark.chaos.internal.tables.ObjectName;
+import io.tidemark.internal.content.fields.ValueText;
 import io.tidemark.internal.support.text.RecordText;
 import java.util.HashMap;
 import java.util.HexFormat;

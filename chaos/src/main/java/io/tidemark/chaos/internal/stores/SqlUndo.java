@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.stores;
 
 import io.tidemark.chaos.internal.stores.SqlShape.Column;
-import io.tidemark.internal.content.tables.ObjectName;
-import io.tidemark.internal.content.tables.SqlProduct;
+import io.tidemark.chaos.internal.tables.ObjectName;
+import io.tidemark.chaos.internal.tables.SqlProduct;
 import java.sql.DatabaseMetaData;
 import java.sql.ResultSet;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package io.tidemark.chaos.internal.stores;
 
 import io.tidemark.chaos.internal.stores.SqlReach.Verb;
 import io.tidemark.chaos.internal.time.SystemTime;
-import io.tidemark.internal.content.tables.ObjectName;
+import io.tidemark.chaos.internal.tables.ObjectName;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.time.Duration;

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.internal.content.tables.Table;
-import io.tidemark.internal.content.tables.Table.Column;
-import io.tidemark.internal.content.tables.TableReader;
+import io.tidemark.chaos.internal.tables.Table;
+import io.tidemark.chaos.internal.tables.Table.Column;
+import io.tidemark.chaos.internal.tables.TableReader;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;

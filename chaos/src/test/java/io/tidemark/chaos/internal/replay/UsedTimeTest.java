@@ -2,8 +2,8 @@ package io.tidemark.chaos.internal.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.tidemark.internal.support.forks.BuildRun;
-import io.tidemark.internal.support.forks.StartOfRun;
+import io.tidemark.chaos.internal.engine.forks.BuildRun;
+import io.tidemark.chaos.internal.engine.forks.StartOfRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.tidemark.internal.clients.injection;
 
-import io.tidemark.ClusterAddresses;
+import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterWork;
 import io.tidemark.clients.ApplicationSerdes;
 import io.tidemark.clients.ClientConfig;
@@ -48,7 +48,7 @@ public final class ClientParameters implements ParameterProvider {
                 scope.cluster(), point.toString(), scope.clientSettings().keySet());
         scope.closeLater(ClusterWork.localClients(scope.cluster()).watch(clients));
         Map<String, String> settings = settings(point, scope.clientSettings());
-        ClusterAddresses.ofInjectedClients(scope.cluster())
+        ClusterInternals.addressOfInjectedClients(scope.cluster())
                 .ifPresent(address -> settings.putIfAbsent("bootstrap.servers", address));
         try {
             return make(point, scope, clients, settings);

@@ -24,7 +24,7 @@ public final class EvidencePage {
     private static final int MOST_UNFOLDED = 4;
     private static final Pattern RUNNER_FRAME =
             Pattern.compile("\\s+at (?:\\S*/)?(?:org\\.junit|org\\.apache\\.maven|(?:worker\\.)?org\\.gradle"
-                    + "|com\\.intellij|org\\.eclipse\\.jdt|io\\.tidemark\\.junit5)\\.");
+                    + "|com\\.intellij|org\\.eclipse\\.jdt|io\\.tidemark\\.(?:junit5|chaos\\.internal\\.suite))\\.");
     private static final Pattern JDK_FRAME = Pattern.compile("\\s+at (?:java|jdk)\\.");
 
     private final CollectedEvidence evidence;

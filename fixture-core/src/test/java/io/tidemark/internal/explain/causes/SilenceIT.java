@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.ClusterAddresses;
+import io.tidemark.ClusterInternals;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.requests.RequestFault;
@@ -46,7 +46,7 @@ class SilenceIT {
 
     @Test
     void moveOfTheBrokerComesFirst() throws Exception {
-        ClusterAddresses.faultsOf(cluster).move(List.of(1), fault -> {});
+        ClusterInternals.addressFaults(cluster).move(List.of(1), fault -> {});
         Steps.send(scene.producer("shop"), "order-1");
 
         assertThat(firstFinding())
@@ -64,7 +64,7 @@ class SilenceIT {
                 "max.block.ms=6000",
                 "metric.reporters=" + JmxReporter.class.getName());
         Steps.send(shop, "order-1");
-        ClusterAddresses.faultsOf(cluster).move(List.of(1), fault -> {});
+        ClusterInternals.addressFaults(cluster).move(List.of(1), fault -> {});
         assertThat(catchThrowable(() -> Steps.send(shop, "order-2"))).isNotNull();
 
         assertThat(findings()).containsSubsequence("[moved-shop]", "moved to another address", "1 failed send");
@@ -76,7 +76,7 @@ class SilenceIT {
         Producer<String, String> shop = scene.producer(
                 "cut-off-shop", "metadata.recovery.strategy=none", "metric.reporters=" + JmxReporter.class.getName());
         Steps.send(shop, "order-1");
-        ClusterAddresses.faultsOf(cluster).move(List.of(1), fault -> {});
+        ClusterInternals.addressFaults(cluster).move(List.of(1), fault -> {});
         assertThat(findings()).doesNotContain("[cut-off-shop]");
 
         Future<?> result = shop.send(Steps.order("order-2"));

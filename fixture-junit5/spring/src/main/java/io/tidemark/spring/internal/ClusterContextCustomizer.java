@@ -1,10 +1,10 @@
 package io.tidemark.spring.internal;
 
 import io.tidemark.Cluster;
-import io.tidemark.ClusterAddresses;
+import io.tidemark.ClusterInternals;
 import io.tidemark.broker.text.BooleanSetting;
-import io.tidemark.junit5.DeclaredClusters;
-import io.tidemark.junit5.OwnedClusters;
+import io.tidemark.junit5.internal.extension.DeclaredClusters;
+import io.tidemark.junit5.internal.extension.OwnedClusters;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -100,7 +100,7 @@ record ClusterContextCustomizer(DeclaredClusters declared) implements ContextCus
         if (hasOneAddress) {
             for (Cluster cluster : clusters.byName().values()) {
                 String ofBrokers = cluster.bootstrapServers();
-                String one = ClusterAddresses.useOneAddress(cluster);
+                String one = ClusterInternals.useOneAddress(cluster);
                 properties.replaceAll((name, value) -> value.equals(ofBrokers) ? one : value);
             }
         }

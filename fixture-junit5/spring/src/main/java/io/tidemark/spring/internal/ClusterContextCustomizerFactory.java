@@ -1,6 +1,6 @@
 package io.tidemark.spring.internal;
 
-import io.tidemark.junit5.DeclaredClusters;
+import io.tidemark.junit5.internal.extension.DeclaredClusters;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;

@@ -1,6 +1,6 @@
 package io.tidemark.spring.internal;
 
-import io.tidemark.junit5.OwnedClusters;
+import io.tidemark.junit5.internal.extension.OwnedClusters;
 import org.springframework.context.ApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;

@@ -1,8 +1,8 @@
 package io.tidemark.spring.internal;
 
 import io.tidemark.clients.ApplicationSerdes;
-import io.tidemark.junit5.ClusterOwner;
-import io.tidemark.junit5.OwnedClusters;
+import io.tidemark.junit5.internal.extension.ClusterOwner;
+import io.tidemark.junit5.internal.extension.OwnedClusters;
 import io.tidemark.junit5.internal.frameworks.SpringContexts;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.tidemark.spring.internal;
 
 import io.tidemark.RunningTests;
 import io.tidemark.internal.support.failures.Closing;
-import io.tidemark.junit5.OwnedClusters;
+import io.tidemark.junit5.internal.extension.OwnedClusters;
 import java.util.List;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.AnnotatedElementUtils;

@@ -1,8 +1,8 @@
 package io.tidemark.junit5.internal.frameworks;
 
-import io.tidemark.internal.habits.effects.Application;
-import io.tidemark.internal.habits.effects.Application.Role;
-import io.tidemark.internal.habits.effects.Origin;
+import io.tidemark.internal.audit.origins.Application;
+import io.tidemark.internal.audit.origins.Application.Role;
+import io.tidemark.internal.audit.origins.Origin;
 import java.lang.reflect.Method;
 import java.security.CodeSource;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.tidemark.chaos.internal.engine.content;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.internal.habits.effects.Fields;
+import io.tidemark.internal.content.fields.Fields;
 import io.tidemark.state.ReplicaRecord;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.tidemark.chaos.internal.engine.effects;
 
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

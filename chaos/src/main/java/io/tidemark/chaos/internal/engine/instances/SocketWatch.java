@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.engine.instances;
 
 import io.tidemark.Cluster;
-import io.tidemark.ClusterAddresses;
+import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterNode;
 import io.tidemark.broker.types.HostPort;
 import io.tidemark.chaos.internal.engine.sockets.Peer;
@@ -200,7 +200,7 @@ public final class SocketWatch implements AutoCloseable {
     }
 
     boolean isOfCluster(Peer peer) {
-        return peer.isAmong(brokers) || (peer.isLocal() && ClusterAddresses.leadsToBroker(cluster, peer.port()));
+        return peer.isAmong(brokers) || (peer.isLocal() && ClusterInternals.leadsToBroker(cluster, peer.port()));
     }
 
     /** Returns all that have shown until now, apart from servers that have ended. */

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.engine.topics;
 
 import io.tidemark.Cluster;
-import io.tidemark.ClusterLogs;
+import io.tidemark.ClusterInternals;
 import io.tidemark.PartitionHandle;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.content.secrets.KnownSecrets;
@@ -133,7 +133,7 @@ public final class CommittedRecords<T> {
         try {
             from = last == null ? starts.getOrDefault(partition.name(), 0L) : keptOf(last, log, partition);
             if (from < stable) {
-                ClusterLogs.readCommitted(log, partition)
+                ClusterInternals.readCommitted(log, partition)
                         .from(from)
                         .below(stable)
                         .forEach(records::add);
@@ -158,7 +158,7 @@ public final class CommittedRecords<T> {
     private static long keptOf(Position last, PartitionHandle log, PartitionState partition) {
         return partition.leaderEpoch() == last.leaderEpoch()
                 ? last.offset()
-                : ClusterLogs.inspection(log).endBeforeLeaderEpoch(partition, last.leaderEpoch() + 1, last.offset());
+                : ClusterInternals.inspection(log).endBeforeLeaderEpoch(partition, last.leaderEpoch() + 1, last.offset());
     }
 
     /** Returns a record as a deserializer of the test needs it. */
@@ -186,7 +186,7 @@ public final class CommittedRecords<T> {
             try {
                 if (first < endOffset && !partition.topic().startsWith("__")) {
                     PartitionHandle log = cluster.partition(partition.topic(), partition.partition());
-                    ClusterLogs.on(log, partition.leader().orElseThrow(), partition)
+                    ClusterInternals.recordsOn(log, partition.leader().orElseThrow(), partition)
                             .from(first)
                             .forEach(KnownSecrets::noteRecord);
                 }

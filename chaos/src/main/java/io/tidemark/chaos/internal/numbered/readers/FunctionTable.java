@@ -8,7 +8,7 @@ import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.numbered.twins.Write;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.internal.habits.effects.Fields;
+import io.tidemark.internal.content.fields.Fields;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.tidemark.chaos.internal.numbered.readers;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.OldRows;
 import io.tidemark.chaos.internal.engine.effects.Place;
-import io.tidemark.internal.content.tables.Table;
+import io.tidemark.chaos.internal.tables.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package io.tidemark.chaos.internal.numbered.readers;
 
 import io.tidemark.chaos.internal.proxy.sql.SqlName;
 import io.tidemark.chaos.internal.proxy.sql.SqlWrite;
-import io.tidemark.internal.content.tables.Catalog;
-import io.tidemark.internal.content.tables.ObjectName;
+import io.tidemark.chaos.internal.tables.Catalog;
+import io.tidemark.chaos.internal.tables.ObjectName;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -8,7 +8,7 @@ import io.tidemark.chaos.internal.proxy.redis.RedisCommand;
 import io.tidemark.chaos.internal.proxy.redis.RedisReader;
 import io.tidemark.chaos.internal.proxy.service.ServiceRequest.Language;
 import io.tidemark.chaos.internal.time.SystemTime;
-import io.tidemark.internal.content.tables.TableScanner;
+import io.tidemark.chaos.internal.tables.TableScanner;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.internal.content.secrets.SecretRule;
-import io.tidemark.internal.content.tables.Table;
-import io.tidemark.internal.habits.effects.Fields;
+import io.tidemark.chaos.internal.tables.Table;
+import io.tidemark.internal.content.fields.Fields;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package io.tidemark.chaos.internal.numbered.readers;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.internal.habits.effects.Fields;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Fields;
+import io.tidemark.internal.content.fields.Times;
 import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;

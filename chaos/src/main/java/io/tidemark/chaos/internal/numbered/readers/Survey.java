@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.numbered.readers;
 
-import io.tidemark.internal.content.tables.ObjectName;
-import io.tidemark.internal.content.tables.TableScanner;
+import io.tidemark.chaos.internal.tables.ObjectName;
+import io.tidemark.chaos.internal.tables.TableScanner;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.HashMap;

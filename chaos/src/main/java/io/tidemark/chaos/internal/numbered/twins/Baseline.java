@@ -2,7 +2,7 @@ package io.tidemark.chaos.internal.numbered.twins;
 
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.proxy.sql.Statements;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;

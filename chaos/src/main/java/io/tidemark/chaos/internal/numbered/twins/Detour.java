@@ -5,7 +5,7 @@ import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.numbered.described.DeadLetters.Letter;
-import io.tidemark.internal.habits.effects.Names;
+import io.tidemark.internal.content.fields.Names;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

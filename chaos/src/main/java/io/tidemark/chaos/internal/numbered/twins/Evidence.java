@@ -3,7 +3,7 @@ package io.tidemark.chaos.internal.numbered.twins;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.numbered.described.Observation.Input;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

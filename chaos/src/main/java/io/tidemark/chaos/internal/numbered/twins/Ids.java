@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.numbered.twins;
 
 import io.tidemark.chaos.internal.engine.effects.Effect;
-import io.tidemark.internal.habits.effects.Names;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Names;
+import io.tidemark.internal.content.fields.Times;
 import io.tidemark.internal.support.text.Uuids;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.engine.result.Exhibit;
 import io.tidemark.chaos.internal.numbered.described.Observation.InputFate;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

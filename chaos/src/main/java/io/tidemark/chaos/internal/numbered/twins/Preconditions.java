@@ -3,7 +3,7 @@ package io.tidemark.chaos.internal.numbered.twins;
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.engine.result.Policy;
 import io.tidemark.chaos.internal.engine.result.Question;
-import io.tidemark.internal.habits.effects.Names;
+import io.tidemark.internal.content.fields.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.numbered.described.Observation.Input;
 import io.tidemark.chaos.internal.numbered.described.Observation.InputFate;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

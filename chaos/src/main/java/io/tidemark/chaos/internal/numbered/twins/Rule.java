@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.numbered.twins;
 
 import io.tidemark.chaos.internal.engine.effects.Place;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

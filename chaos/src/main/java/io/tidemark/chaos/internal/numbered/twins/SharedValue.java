@@ -2,7 +2,7 @@ package io.tidemark.chaos.internal.numbered.twins;
 
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.engine.result.Damage;
-import io.tidemark.internal.habits.effects.Names;
+import io.tidemark.internal.content.fields.Names;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

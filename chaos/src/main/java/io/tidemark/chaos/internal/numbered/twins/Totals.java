@@ -2,8 +2,8 @@ package io.tidemark.chaos.internal.numbered.twins;
 
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
-import io.tidemark.internal.habits.effects.Names;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Names;
+import io.tidemark.internal.content.fields.Times;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;

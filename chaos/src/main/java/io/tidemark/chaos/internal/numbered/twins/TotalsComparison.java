@@ -3,7 +3,7 @@ package io.tidemark.chaos.internal.numbered.twins;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.engine.result.Damage;
-import io.tidemark.internal.habits.effects.Names;
+import io.tidemark.internal.content.fields.Names;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;

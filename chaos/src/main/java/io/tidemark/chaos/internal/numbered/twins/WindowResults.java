@@ -3,7 +3,7 @@ package io.tidemark.chaos.internal.numbered.twins;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.engine.result.Damage;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import io.tidemark.internal.support.text.WrittenTime;
 import java.time.Instant;
 import java.util.ArrayList;

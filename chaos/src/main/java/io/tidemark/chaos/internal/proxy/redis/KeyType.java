@@ -2,7 +2,7 @@ package io.tidemark.chaos.internal.proxy.redis;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.tidemark.internal.content.tables.Table;
+import io.tidemark.chaos.internal.tables.Table;
 import java.net.ProtocolException;
 import java.util.ArrayList;
 import java.util.List;

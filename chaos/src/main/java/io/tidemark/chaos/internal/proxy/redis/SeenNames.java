@@ -1,6 +1,6 @@
 package io.tidemark.chaos.internal.proxy.redis;
 
-import io.tidemark.internal.content.tables.Table;
+import io.tidemark.chaos.internal.tables.Table;
 import java.util.List;
 
 /** The digests of the names that a scan has returned, because Redis may return a name twice. */

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 
 /**
  * Removes the values from SQL. Databases differ in what they take for a name, a comment and a string. Unlike a
- * {@link io.tidemark.internal.content.tables.SqlProduct}, this follows from the protocol and the mode of a session, so the proxy needs no login for it.
+ * {@link io.tidemark.chaos.internal.tables.SqlProduct}, this follows from the protocol and the mode of a session, so the proxy needs no login for it.
  */
 public enum Dialect {
     STANDARD(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.OldRows;
 import io.tidemark.chaos.internal.engine.effects.Place;
-import io.tidemark.internal.content.tables.Table;
+import io.tidemark.chaos.internal.tables.Table;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;

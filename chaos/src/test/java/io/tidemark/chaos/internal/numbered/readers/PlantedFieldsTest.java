@@ -17,7 +17,7 @@ import io.tidemark.chaos.internal.numbered.twins.Rounds;
 import io.tidemark.chaos.internal.numbered.twins.Sample;
 import io.tidemark.chaos.internal.numbered.twins.Snapshot;
 import io.tidemark.chaos.internal.proxy.service.HttpCall;
-import io.tidemark.internal.content.tables.Table;
+import io.tidemark.chaos.internal.tables.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.OldRows;
 import io.tidemark.chaos.internal.engine.effects.Place;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.HashMap;

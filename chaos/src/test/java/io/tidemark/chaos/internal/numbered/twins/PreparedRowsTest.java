@@ -3,7 +3,7 @@ package io.tidemark.chaos.internal.numbered.twins;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.internal.engine.effects.Effect;
-import io.tidemark.internal.habits.effects.Times;
+import io.tidemark.internal.content.fields.Times;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

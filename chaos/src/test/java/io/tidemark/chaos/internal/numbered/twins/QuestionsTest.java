@@ -7,7 +7,7 @@ import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.engine.result.Gap;
 import io.tidemark.chaos.internal.engine.result.Question;
-import io.tidemark.internal.habits.effects.Fields;
+import io.tidemark.internal.content.fields.Fields;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashMap;

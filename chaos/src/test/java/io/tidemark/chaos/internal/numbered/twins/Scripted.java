@@ -11,7 +11,7 @@ import io.tidemark.chaos.internal.engine.result.Question;
 import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.chaos.internal.numbered.described.Observation.Input;
 import io.tidemark.chaos.internal.numbered.described.Observation.InputFate;
-import io.tidemark.internal.habits.effects.Fields;
+import io.tidemark.internal.content.fields.Fields;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,17 +1,19 @@
 package io.tidemark.dropin.internal.hooks;
 
+import io.tidemark.junit5.internal.evidence.JupiterEvidence;
 import io.tidemark.Cluster;
 import io.tidemark.TestMistakes;
 import io.tidemark.dropin.internal.fixtures.ObservedTest;
 import io.tidemark.dropin.internal.fixtures.StandIn;
 import io.tidemark.dropin.internal.fixtures.StandIns;
-import io.tidemark.junit5.Replays;
-import io.tidemark.junit5.TestChecks;
-import io.tidemark.junit5.internal.manners.RunSettings;
+import io.tidemark.junit5.internal.extension.Replays;
+import io.tidemark.junit5.internal.extension.TestChecks;
+import io.tidemark.chaos.internal.suite.report.RunSettings;
 import io.tidemark.junit5.internal.nested.ClientsLoader;
-import io.tidemark.junit5.internal.repeat.MethodChecks;
-import io.tidemark.junit5.internal.repeat.Repetitions;
-import io.tidemark.junit5.internal.report.FailureEvidence;
+import io.tidemark.chaos.internal.suite.MethodChecks;
+import io.tidemark.junit5.internal.nested.NestedInvocation;
+import io.tidemark.junit5.internal.extension.JupiterTest;
+import io.tidemark.internal.explain.failure.FailureEvidence;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.NearMisses;
 import java.lang.reflect.Method;
@@ -62,7 +64,7 @@ public final class JupiterHook
         RunParameters.exportFrom(context.getRoot());
         Installation.forTests();
         context.getTestClass().ifPresent(StandIns::enter);
-        if (context.getConfigurationParameter(Repetitions.IS_REPETITION).isPresent()) {
+        if (context.getConfigurationParameter(NestedInvocation.IS_REPETITION).isPresent()) {
             StandIns.onRepetition();
         }
         return ConditionEvaluationResult.enabled("The drop-in disables no test");
@@ -109,7 +111,7 @@ public final class JupiterHook
         }
         List<StandIn> running = StandIns.ofTest(context.getRequiredTestClass());
         MethodChecks checks = new MethodChecks(
-                new Repetitions(context, this::loaderOfRepetitions, () -> obstacleOf(running)),
+                new JupiterTest(context, this::loaderOfRepetitions, () -> obstacleOf(running)),
                 habits,
                 incidents,
                 TestChecks.hasOwnFaults(context));
@@ -199,7 +201,7 @@ public final class JupiterHook
 
     private static FailureEvidence evidenceOf(ExtensionContext context) {
         return context.getStore(NAMESPACE)
-                .getOrComputeIfAbsent(context.getUniqueId(), id -> FailureEvidence.of(context), FailureEvidence.class);
+                .getOrComputeIfAbsent(context.getUniqueId(), id -> JupiterEvidence.of(context), FailureEvidence.class);
     }
 
     private synchronized ClassLoader loaderOfRepetitions() {

@@ -6,7 +6,7 @@ import io.quarkus.test.junit.callback.QuarkusTestMethodContext;
 import io.tidemark.dropin.internal.fixtures.DevService;
 import io.tidemark.dropin.internal.fixtures.StandIn;
 import io.tidemark.dropin.internal.fixtures.StandIns;
-import io.tidemark.junit5.internal.report.FailureEvidence;
+import io.tidemark.internal.explain.failure.FailureEvidence;
 import java.util.stream.Stream;
 import org.eclipse.microprofile.config.ConfigProvider;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.tidemark.dropin.internal.hooks;
 
 import io.tidemark.dropin.internal.fixtures.Refusal;
-import io.tidemark.junit5.internal.manners.ExportedParameters;
+import io.tidemark.junit5.internal.runners.ExportedParameters;
 import io.tidemark.settings.BackendType;
 import java.util.List;
 import org.junit.jupiter.api.extension.ExtensionContext;

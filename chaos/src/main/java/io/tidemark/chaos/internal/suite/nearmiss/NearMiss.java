@@ -1,0 +1,9 @@
+package io.tidemark.chaos.internal.suite.nearmiss;
+
+/**
+ * Something that went well only by luck.
+ *
+ * @param position tells the second run where to act; its meaning depends on the risk
+ * @param subject the client or topic that it is about, in the same words for all tests
+ */
+public record NearMiss(Risk risk, long position, String subject, String description) {}

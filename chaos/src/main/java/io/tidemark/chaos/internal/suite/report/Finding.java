@@ -1,0 +1,139 @@
+package io.tidemark.chaos.internal.suite.report;
+
+import io.tidemark.internal.content.logged.RootCause;
+import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.support.html.Html;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** One entry of the report: all that the tests of a run have shown of one listener, producer or habit. */
+final class Finding {
+    private static final int MAX_LINE = 600;
+    private static final int MAX_NAME = 120;
+    private static final int NAMED_TESTS = 3;
+
+    private final Map<String, List<Observation>> byTest = new LinkedHashMap<>();
+
+    /** Returns what is equal for the observations of one finding. */
+    static String keyOf(Observation seen) {
+        if (seen.section() == Section.OF_TEST) {
+            return "";
+        }
+        return seen.subject().isEmpty() ? seen.sentence() : seen.subject();
+    }
+
+    void add(String test, Observation seen) {
+        byTest.computeIfAbsent(test, _ -> new ArrayList<>()).add(seen);
+    }
+
+    Observation worst() {
+        return examples().get(0);
+    }
+
+    /** Returns one observation for each cure, and each that an incident has caused, the worst first. */
+    private List<Observation> examples() {
+        Set<String> cures = new HashSet<>();
+        return all().sorted(Comparator.comparing(Observation::kind))
+                .filter(seen -> cures.add(seen.command().isEmpty() ? seen.cure() : seen.sentence()))
+                .toList();
+    }
+
+    private Stream<Observation> all() {
+        return byTest.values().stream().flatMap(List::stream);
+    }
+
+    private boolean hasHeading() {
+        return !worst().subject().isEmpty() && !worst().section().isNote();
+    }
+
+    /** Returns the lines that the console and the page have in common. */
+    private List<String> summary() {
+        List<String> lines = new ArrayList<>(hasHeading() ? List.of(worst().subject()) : List.of());
+        for (Observation example : examples()) {
+            lines.add(hasHeading() ? example.sentence() : withSubject(example));
+            if (!example.cure().isEmpty()) {
+                lines.add(
+                        (example.section() == Section.UNEXPLAINED ? "What to try: " : "Usual cure: ") + example.cure());
+            }
+            if (!example.command().isEmpty()) {
+                lines.add("Repeat it: " + example.command());
+            }
+        }
+        return lines.stream().map(Secrets.KNOWN::hide).toList();
+    }
+
+    private static String withSubject(Observation seen) {
+        return seen.withCure("").withCommand("").inOneLine();
+    }
+
+    String text() {
+        List<String> lines = new ArrayList<>(summary());
+        lines.add(tests());
+        return lines.stream().map(Finding::oneLine).collect(Collectors.joining("\n    ", "  - ", "\n"))
+                + (evidence().isEmpty() ? "" : "    Evidence: " + evidence().replaceAll("\\p{Cc}", "") + "\n");
+    }
+
+    /** A value of a record must not move the cursor of a terminal, or look like a line of the build. */
+    private static String oneLine(String text) {
+        return RootCause.shortened(text, MAX_LINE).replaceAll("\\p{Cc}+", " ");
+    }
+
+    private String tests() {
+        int more = byTest.size() - NAMED_TESTS;
+        return (byTest.size() == 1 ? "Test: " : "Tests: ")
+                + byTest.keySet().stream()
+                        .limit(NAMED_TESTS)
+                        .map(Finding::shown)
+                        .collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
+    }
+
+    private static String shown(String test) {
+        return Html.shortened(Secrets.KNOWN.hide(test), MAX_NAME);
+    }
+
+    private String evidence() {
+        return all().map(Observation::evidence)
+                .filter(uri -> !uri.isEmpty())
+                .findFirst()
+                .orElse("");
+    }
+
+    String html() {
+        List<String> lines = summary();
+        StringBuilder html = new StringBuilder("<li>")
+                .append(hasHeading() ? Html.element("strong", lines.get(0)) : Html.escaped(lines.get(0)));
+        lines.stream().skip(1).forEach(line -> html.append(Html.element("p", line)));
+        if (all().count() == 1) {
+            html.append(Html.element("p", "note", tests()));
+        } else {
+            html.append(Html.folded(tests(), eachTest()).strip());
+        }
+        return html + (evidence().isEmpty() ? "" : "<p>" + link(evidence()) + "</p>") + "</li>\n";
+    }
+
+    private String eachTest() {
+        boolean isAlike = all().map(Finding::withSubject).distinct().count() == 1;
+        StringBuilder html = new StringBuilder("<ul class=\"note\">");
+        byTest.forEach((test, all) -> all.forEach(seen -> {
+            String detail = isAlike ? "" : ": " + (hasHeading() ? seen.sentence() : withSubject(seen));
+            boolean hasOwnPage = !seen.evidence().isEmpty() && !seen.evidence().equals(evidence());
+            html.append("<li>" + Html.escaped(shown(test) + Secrets.KNOWN.hide(detail))
+                    + (hasOwnPage ? " " + link(seen.evidence()) : "") + "</li>");
+        }));
+        return html + "</ul>";
+    }
+
+    /** The link is relative, so that it also works in a copy of the folder, such as an artifact of a CI build. */
+    private static String link(String uri) {
+        String file = uri.substring(uri.lastIndexOf('/') + 1);
+        return "<a href=\"" + EvidenceFiles.FOLDER + "/" + Html.escaped(file) + "\">Evidence</a>";
+    }
+}

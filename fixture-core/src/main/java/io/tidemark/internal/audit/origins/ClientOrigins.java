@@ -1,0 +1,149 @@
+package io.tidemark.internal.audit.origins;
+
+import io.tidemark.Cluster;
+import io.tidemark.internal.audit.origins.Application.Role;
+import java.lang.StackWalker.StackFrame;
+import java.lang.management.ManagementFactory;
+import java.lang.ref.WeakReference;
+import java.security.CodeSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import javax.management.JMException;
+import javax.management.MBeanServerDelegate;
+import javax.management.MBeanServerNotification;
+import javax.management.Notification;
+import javax.management.NotificationListener;
+import javax.management.ObjectName;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notes which code creates each producer and consumer in this JVM. A broker sees only the id of a client. But the constructor of
+ * each Java client registers an MBean with that id, and JMX tells its listeners in the same thread, so the stack shows the caller.
+ * Thread-safe.
+ */
+final class ClientOrigins implements NotificationListener {
+    private static final int MAX_CLIENTS = 10_000;
+    private static final String OF_FIXTURE = "io.tidemark.clients.Clients";
+
+    /** Such as target/test-classes, build/classes/kotlin/integrationTest, out/test/classes, and jars with test helpers. */
+    private static final Pattern TEST_CODE = Pattern.compile(
+            ".*(/[^/]*(\\btest|Test)[^/]*/|/out/test/[^/]*/|/it-classes/|-(tests|test-fixtures)\\.jar)");
+
+    /** These create a client with the settings of their caller. */
+    private static final List<String> HELPERS = List.of(
+            "io.tidemark.clients.WatchedConsumer",
+            "io.tidemark.clients.WatchedProducer",
+            "org.apache.kafka.clients.",
+            "org.apache.kafka.common.",
+            "org.springframework.kafka.core.",
+            "org.springframework.kafka.test.",
+            "io.smallrye.reactive.messaging.kafka.companion.",
+            "io.micrometer.",
+            "java.",
+            "jdk.",
+            "kotlin.",
+            "scala.",
+            "groovy.",
+            "org.codehaus.groovy.");
+
+    /** These create clients with the settings of the application, also when a test calls them. Their names tell a user nothing. */
+    private static final List<String> FRAMEWORKS = List.of(
+            "org.apache.",
+            "org.springframework.",
+            "io.smallrye.",
+            "io.quarkus.",
+            "io.vertx.",
+            "io.micronaut.",
+            "reactor.");
+
+    private final WeakReference<Cluster> cluster;
+    private final Map<String, Origin> byClientId = new LinkedHashMap<>();
+
+    private ClientOrigins(Cluster cluster) {
+        this.cluster = new WeakReference<>(cluster);
+    }
+
+    /** Listens until the cluster is closed. */
+    static ClientOrigins during(Cluster cluster) {
+        ClientOrigins origins = new ClientOrigins(cluster);
+        try {
+            ManagementFactory.getPlatformMBeanServer()
+                    .addNotificationListener(MBeanServerDelegate.DELEGATE_NAME, origins, null, null);
+        } catch (JMException | SecurityException e) {
+            LoggerFactory.getLogger(ClientOrigins.class).debug("Cannot see where clients are created", e);
+        }
+        return origins;
+    }
+
+    synchronized Origin of(String clientId) {
+        return byClientId.getOrDefault(clientId, Origin.UNKNOWN);
+    }
+
+    @Override
+    public void handleNotification(Notification event, @Nullable Object unused) {
+        Cluster watched = cluster.get();
+        if (watched == null || watched.isClosed()) {
+            stop();
+        } else if (event instanceof MBeanServerNotification change
+                && event.getType().equals(MBeanServerNotification.REGISTRATION_NOTIFICATION)) {
+            ObjectName name = change.getMBeanName();
+            // A client has no app-info of its own if one in another class loader has its id, and no count without
+            // metrics.
+            String type = name.getKeyProperty("type");
+            String id = name.getKeyProperty("kafka-metrics-count".equals(type) ? "client-id" : "id");
+            if (id != null
+                    && name.getDomain().startsWith("kafka.")
+                    && ("app-info".equals(type) || "kafka-metrics-count".equals(type))) {
+                put(id.startsWith("\"") ? ObjectName.unquote(id) : id, caller());
+            }
+        }
+    }
+
+    private synchronized void put(String clientId, Origin origin) {
+        byClientId.put(clientId, origin);
+        if (byClientId.size() > MAX_CLIENTS) {
+            byClientId.remove(byClientId.keySet().iterator().next());
+        }
+    }
+
+    private void stop() {
+        try {
+            ManagementFactory.getPlatformMBeanServer()
+                    .removeNotificationListener(MBeanServerDelegate.DELEGATE_NAME, this);
+        } catch (JMException ignored) {
+            // Another thread has removed it.
+        }
+    }
+
+    private static Origin caller() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.dropWhile(frame -> !frame.getClassName().startsWith("org.apache.kafka."))
+                        .filter(frame -> HELPERS.stream().noneMatch(frame.getClassName()::startsWith))
+                        .findFirst())
+                .map(ClientOrigins::originAt)
+                .orElse(Origin.UNKNOWN);
+    }
+
+    private static Origin originAt(StackFrame frame) {
+        if (frame.getDeclaringClass().getNestHost().getName().equals(OF_FIXTURE)) {
+            return Origin.FIXTURE;
+        }
+        String place = "created in " + Origin.nameOf(frame.getDeclaringClass(), frame.getMethodName());
+        String owner = frame.getDeclaringClass().getNestHost().getSimpleName();
+        CodeSource source = frame.getDeclaringClass().getProtectionDomain().getCodeSource();
+        if (source != null && isTestCode(String.valueOf(source.getLocation()))) {
+            return new Origin(Role.TEST, place, owner);
+        }
+        return FRAMEWORKS.stream().anyMatch(frame.getClassName()::startsWith)
+                ? Origin.UNKNOWN
+                : new Origin(Role.APPLICATION, place, owner);
+    }
+
+    /** @param location the URL of a folder or a jar on the class path */
+    static boolean isTestCode(String location) {
+        return TEST_CODE.matcher(location).matches();
+    }
+}
