@@ -29,7 +29,7 @@ gradle_project() {
   folder=$work/gradle/$1
   mkdir -p "$folder"
   # It takes the plugins from Maven Central.
-  cp samples/gradle/settings.gradle.kts "$folder"
+  cp samples/compatibility/gradle/settings.gradle.kts "$folder"
   block $builds kotlin "$2" > "$folder/build.gradle.kts"
   for page in "${@:3}"; do
     blocks "$page" java 'package ' save "$folder"
@@ -88,7 +88,7 @@ has_one_report() {
 
 gradle_guide() {
   gradle_project plain 1 README.md samples/docs/first-{test,faults}.md
-  cp -R samples/gradle/src "$folder"
+  cp -R samples/compatibility/gradle/src "$folder"
   gradle_test SUCCESSFUL
   passed_all
   shows 0 'WARN|Tidemark: '

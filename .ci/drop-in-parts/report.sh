@@ -13,7 +13,7 @@ has_report() {
 }
 
 part_report() {
-  (cd samples/drop-in/spring && copy_sources "$work/report")
+  (cd samples/compatibility/drop-in/spring && copy_sources "$work/report")
   # The other tests need a newer Testcontainers.
   find "$work/report/src/test/java" -name '*.java' ! -name ReportCheck.java -delete
   # These versions look for the subclass of a @Configuration by its name before they generate it.

@@ -17,7 +17,7 @@
     <release.skip>false</release.skip>
     <!-- The jar of an earlier build may have the private libraries already. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>
-    <!-- The last Spring Kafka with both kinds of broker, and its Kafka. samples/drop-in has the newer versions. -->
+    <!-- The last Spring Kafka with both kinds of broker, and its Kafka. samples/compatibility/drop-in has the newer versions. -->
     <spring.kafka.version>3.3.16</spring.kafka.version>
     <!-- The clients of that Kafka, 3.8.1, cannot log in on JDK 25. -->
     <kafka.clients.version>${old.kafka.clients.version}</kafka.clients.version>

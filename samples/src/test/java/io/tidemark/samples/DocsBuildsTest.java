@@ -25,7 +25,7 @@ class DocsBuildsTest {
 
     @Test
     void allCoordinatesArePublishedInThisVersion() throws IOException {
-        StringBuilder text = new StringBuilder(read("samples/modular/pom.xml"));
+        StringBuilder text = new StringBuilder(read("samples/compatibility/modular/pom.xml"));
         for (Path page : DocsTest.pages()) {
             text.append(Files.readString(page));
         }
@@ -41,8 +41,8 @@ class DocsBuildsTest {
     /** The builds for Spring Boot have no sample: {@code .ci/first-test gradle} runs them from the page. */
     @Test
     void kotlinSnippetsArePiecesOfTheGradleSample() throws IOException {
-        String sample = read("samples/gradle/build.gradle.kts")
-                + read("samples/gradle/src/test/kotlin/com/example/orders/OrdersTest.kt");
+        String sample = read("samples/compatibility/gradle/build.gradle.kts")
+                + read("samples/compatibility/gradle/src/test/kotlin/com/example/orders/OrdersTest.kt");
 
         assertThat(all("(?s)```kotlin\n(.*?)```", read("samples/docs/new-project.md")))
                 .filteredOn(snippet -> !snippet.contains("org.springframework.boot"))

@@ -31,7 +31,7 @@ class DocsTest {
             ROOT.resolve("chaos").resolve("connect").resolve("src"),
             ROOT.resolve("chaos").resolve("gallery").resolve("src"),
             ROOT.resolve("chaos").resolve("src"),
-            Path.of("modular", "src"),
+            Path.of("compatibility", "modular", "src"),
             Path.of("spring", "src"),
             ROOT.resolve("fixture-junit5").resolve("spring").resolve("src"),
             ROOT.resolve("fixture-junit5").resolve("drop-in").resolve("src"),

@@ -33,7 +33,7 @@ import org.springframework.kafka.test.EmbeddedKafkaBroker;
 import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 import org.springframework.kafka.test.context.EmbeddedKafka;
 
-/** A test with embedded Kafka is replayed. One with Spring Boot is in {@code samples/drop-in/verdict}. */
+/** A test with embedded Kafka is replayed. One with Spring Boot is in {@code samples/compatibility/drop-in/verdict}. */
 @Timeout(600)
 class ReplayedEmbeddedKafkaIT {
     @EmbeddedKafka(
