@@ -3,7 +3,7 @@ import { after, test } from 'node:test';
 import { checkLook, launch } from './browser.js';
 
 // RunReportTest writes this page.
-const REPORT = new URL('../../../../fixture-junit5/target/pages/report.html', import.meta.url).href;
+const REPORT = new URL('../../../../chaos/target/pages/report.html', import.meta.url).href;
 
 const browser = await launch();
 const page = await browser.newPage();

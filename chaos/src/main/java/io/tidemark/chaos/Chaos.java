@@ -2,8 +2,8 @@ package io.tidemark.chaos;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccess;
-import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterCertificates;
+import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterLinks;
 import io.tidemark.ClusterNode;
 import io.tidemark.ClusterQuotas;

@@ -2,9 +2,9 @@ package io.tidemark.junit4;
 
 import io.tidemark.Cluster;
 import io.tidemark.RunningTests;
+import io.tidemark.internal.explain.failure.FailureEvidence;
 import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.junit5.internal.frameworks.SpringContexts;
-import io.tidemark.internal.explain.failure.FailureEvidence;
 import io.tidemark.spi.InjectionPoint;
 import io.tidemark.spi.InjectionScope;
 import io.tidemark.spi.ParameterProvider;

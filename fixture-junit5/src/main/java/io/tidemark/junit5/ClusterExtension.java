@@ -1,10 +1,10 @@
 package io.tidemark.junit5;
 
+import io.tidemark.Cluster;
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.junit5.internal.extension.ClusterDeclaration;
 import io.tidemark.junit5.internal.extension.ExtensionCluster;
 import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
-import io.tidemark.Cluster;
-import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.settings.NearMisses;
 import java.lang.reflect.Method;
 import java.util.function.Consumer;

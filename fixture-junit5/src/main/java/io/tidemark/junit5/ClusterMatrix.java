@@ -1,8 +1,8 @@
 package io.tidemark.junit5;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import io.tidemark.junit5.internal.extension.MatrixInvocations;
-import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.settings.BackendType;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;

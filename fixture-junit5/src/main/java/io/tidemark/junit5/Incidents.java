@@ -1,7 +1,7 @@
 package io.tidemark.junit5;
 
-import io.tidemark.junit5.internal.extension.IncidentsExtension;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.junit5.internal.extension.IncidentsExtension;
 import io.tidemark.settings.Incident;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;

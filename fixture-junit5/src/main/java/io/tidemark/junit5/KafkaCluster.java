@@ -1,8 +1,8 @@
 package io.tidemark.junit5;
 
-import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import io.tidemark.Cluster;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import io.tidemark.schemas.Schema;
 import io.tidemark.security.Security;
 import io.tidemark.settings.BackendType;

@@ -1,7 +1,7 @@
 package io.tidemark.junit5;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;

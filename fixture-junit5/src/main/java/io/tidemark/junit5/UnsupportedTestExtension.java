@@ -1,8 +1,8 @@
 package io.tidemark.junit5;
 
-import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
@@ -29,8 +29,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
  */
 @ApiStatus.Stable
 public sealed class UnsupportedTestExtension
-        implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler
-        permits ClusterExtension {
+        implements TestExecutionExceptionHandler, LifecycleMethodExecutionExceptionHandler permits ClusterExtension {
 
     @Override
     public void handleTestExecutionException(ExtensionContext context, Throwable failure) throws Throwable {

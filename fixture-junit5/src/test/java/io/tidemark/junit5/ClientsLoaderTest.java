@@ -1,10 +1,10 @@
 package io.tidemark.junit5;
 
-import io.tidemark.junit5.internal.extension.TestRunState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
+import io.tidemark.junit5.internal.extension.TestRunState;
 import io.tidemark.junit5.internal.nested.ClientVersion;
 import io.tidemark.settings.BackendType;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.tidemark.junit5;
 
-import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
 import io.tidemark.TopicHandle;
 import io.tidemark.clients.ClientConfig;
+import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import org.apache.kafka.clients.admin.Admin;

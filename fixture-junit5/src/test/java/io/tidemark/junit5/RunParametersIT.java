@@ -1,10 +1,10 @@
 package io.tidemark.junit5;
 
-import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.tidemark.Cluster;
+import io.tidemark.junit5.internal.extension.KafkaClusterExtension;
 import io.tidemark.junit5.internal.runners.RunUntilExit;
 import io.tidemark.settings.ClusterSpec;
 import java.io.File;

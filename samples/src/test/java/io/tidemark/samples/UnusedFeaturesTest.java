@@ -134,7 +134,7 @@ class UnusedFeaturesTest {
                 "io.tidemark.internal.explain.causes",
                 "io.tidemark.internal.explain.evidence",
                 "io.tidemark.chaos.internal.suite.effects",
-"io.tidemark.internal.audit",
+                "io.tidemark.internal.audit",
                 "io.tidemark.evidence",
                 "io.tidemark.internal.support.html",
                 "io.tidemark.internal.support.http",
@@ -143,8 +143,8 @@ class UnusedFeaturesTest {
                 "io.tidemark.chaos.internal.suite.report.ReportOutput",
                 "io.tidemark.chaos.internal.suite.report.RunReport",
                 "io.tidemark.chaos.internal.suite.habits",
-"io.tidemark.chaos.internal.suite.incidents",
-"io.tidemark.chaos.internal.suite.repeat",
+                "io.tidemark.chaos.internal.suite.incidents",
+                "io.tidemark.chaos.internal.suite.repeat",
                 "io.tidemark.chaos.internal.suite.nearmiss",
                 "io.tidemark.internal.explain.livepage",
                 "io.tidemark.internal.observe.quiet",
@@ -152,7 +152,7 @@ class UnusedFeaturesTest {
                 "io.tidemark.registry",
                 "io.tidemark.internal.content.secrets",
                 "io.tidemark.chaos.internal.engine",
-"io.tidemark.internal.content.fields",
+                "io.tidemark.internal.content.fields",
                 "org.apache.avro"
             })
     void noClassOfAFeatureIsLoadedExceptTheProviderOfItsParameters(String prefix) {

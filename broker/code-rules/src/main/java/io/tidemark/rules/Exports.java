@@ -47,7 +47,8 @@ final class Exports {
     }
 
     static List<String> violations(ModuleCode code, Set<String> offered) {
-        Set<String> own = code.files().stream().map(ModuleCode.SourceFile::packageName).collect(Collectors.toSet());
+        Set<String> own =
+                code.files().stream().map(ModuleCode.SourceFile::packageName).collect(Collectors.toSet());
         Map<String, String> used = new TreeMap<>();
         for (JavaClass type : code.classes()) {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
@@ -75,7 +76,9 @@ final class Exports {
         Set<String> offered = new TreeSet<>();
         for (String line : lines) {
             String[] sides = line.split(TO, 2);
-            if (!line.startsWith("#") && sides.length == 2 && List.of(sides[1].split(", ")).contains(module)) {
+            if (!line.startsWith("#")
+                    && sides.length == 2
+                    && List.of(sides[1].split(", ")).contains(module)) {
                 offered.add(sides[0]);
             }
         }
@@ -85,7 +88,9 @@ final class Exports {
     private static List<String> linesBelow(Path root) {
         List<String> lines = new ArrayList<>();
         try (Stream<Path> folders = Files.list(root)) {
-            for (Path file : folders.map(folder -> folder.resolve(FILE)).filter(Files::exists).toList()) {
+            for (Path file : folders.map(folder -> folder.resolve(FILE))
+                    .filter(Files::exists)
+                    .toList()) {
                 lines.addAll(Files.readAllLines(file));
             }
         } catch (IOException e) {

@@ -85,7 +85,13 @@ public final class GeneralRules {
     public static final CodeRule OFFERED_PACKAGES = Exports.rule();
 
     static final List<CodeRule> ALL = List.of(
-            NULL_MARKED, NO_STATIC_STATE, NO_REFLECTION, GUARDED_HTTP, CONSTRUCTOR_PARAMETERS, NO_PACKAGE_CYCLES, OFFERED_PACKAGES);
+            NULL_MARKED,
+            NO_STATIC_STATE,
+            NO_REFLECTION,
+            GUARDED_HTTP,
+            CONSTRUCTOR_PARAMETERS,
+            NO_PACKAGE_CYCLES,
+            OFFERED_PACKAGES);
 
     private GeneralRules() {}
 

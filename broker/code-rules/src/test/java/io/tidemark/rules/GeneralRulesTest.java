@@ -76,10 +76,15 @@ class GeneralRulesTest {
 
     @Test
     void offerCountsOnlyForItsModulesAndWhileItIsUsed() {
-        List<String> lines = List.of("io.tidemark.rules.other.internal to chaos, spring", "io.tidemark.internal.idle to spring");
+        List<String> lines =
+                List.of("io.tidemark.rules.other.internal to chaos, spring", "io.tidemark.internal.idle to spring");
 
-        assertThat(Exports.violations(VIOLATING, Exports.offersTo("chaos", lines))).isEmpty();
-        assertThat(Exports.violations(VIOLATING, Exports.offersTo("connect", lines))).singleElement().asString().contains("not offered");
+        assertThat(Exports.violations(VIOLATING, Exports.offersTo("chaos", lines)))
+                .isEmpty();
+        assertThat(Exports.violations(VIOLATING, Exports.offersTo("connect", lines)))
+                .singleElement()
+                .asString()
+                .contains("not offered");
         assertThat(Exports.violations(VIOLATING, Exports.offersTo("spring", lines)))
                 .containsExactly("io.tidemark.internal.idle is offered to this module, which does not use it");
     }

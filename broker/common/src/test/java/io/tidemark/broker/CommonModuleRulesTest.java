@@ -10,10 +10,6 @@ import org.junit.jupiter.api.Test;
 class CommonModuleRulesTest {
     @Test
     void moduleFollowsTheRulesForEveryModule() {
-        GeneralRules.check(
-                ModuleCode.ofThisModule(),
-                Map.of(
-                        GeneralRules.NO_REFLECTION,
-                        Map.of("LinuxCalls", "calls the C library, whose functions are method handles")));
+        GeneralRules.check(ModuleCode.ofThisModule(), Map.of());
     }
 }

@@ -1,6 +1,5 @@
 package io.tidemark.gallery;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
@@ -12,6 +11,7 @@ import io.tidemark.chaos.internal.replay.TestRecording;
 import io.tidemark.chaos.internal.replay.comparison.Guarantees.Finding;
 import io.tidemark.chaos.internal.replay.report.BurstResult;
 import io.tidemark.chaos.internal.replay.report.TestResult;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

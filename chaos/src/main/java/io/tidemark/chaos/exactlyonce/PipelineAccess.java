@@ -1,13 +1,13 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.chaos.internal.killtests.KillSequence;
-import io.tidemark.chaos.internal.killtests.TestRun;
-import java.util.Iterator;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.chaos.internal.engine.instances.Routes;
 import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
 import io.tidemark.chaos.internal.engine.run.Program;
 import io.tidemark.chaos.internal.engine.run.RunScope;
+import io.tidemark.chaos.internal.killtests.KillSequence;
+import io.tidemark.chaos.internal.killtests.TestRun;
+import java.util.Iterator;
 
 /**
  * Gives the support for frameworks those parts of pipelines that users do not see.

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +8,7 @@ import io.tidemark.chaos.internal.engine.sockets.CountingServer;
 import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.TestRecording;
 import io.tidemark.chaos.internal.replay.report.TestResult;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.chaos.internal.replay.request.ReplayRequest.Demands;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -246,8 +246,8 @@ class ReplayPastProxyIT {
 
     /** Runs a test with one order and its first replay, in the only thread of a test runner. */
     private TestResult replay(Work forEachOrder) throws Exception {
-        ReplayRequest test = new ReplayRequest(
-                "pays", this, List.of(cluster), demands, Map.of(), List.of(), Duration.ofSeconds(6));
+        ReplayRequest test =
+                new ReplayRequest("pays", this, List.of(cluster), demands, Map.of(), List.of(), Duration.ofSeconds(6));
         FutureTask<TestResult> result = new FutureTask<>(() -> {
             try (TestRecording recording = new TestReplays().record(test);
                     TestedApplication application = TestedApplication.on(cluster)) {

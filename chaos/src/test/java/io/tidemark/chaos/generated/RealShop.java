@@ -1,6 +1,5 @@
 package io.tidemark.chaos.generated;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.TestRecording;
 import io.tidemark.chaos.internal.replay.report.BurstResult;
 import io.tidemark.chaos.internal.replay.report.TestResult;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

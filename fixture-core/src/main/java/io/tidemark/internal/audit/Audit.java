@@ -1,10 +1,10 @@
 package io.tidemark.internal.audit;
 
-import io.tidemark.backend.Capability;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.internal.clients.SendBuffer;
+import io.tidemark.backend.Capability;
 import io.tidemark.internal.audit.origins.Subjects;
+import io.tidemark.internal.clients.SendBuffer;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.AccountKeeper;
 import io.tidemark.internal.nodes.account.When;

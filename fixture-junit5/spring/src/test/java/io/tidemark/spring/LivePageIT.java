@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterPage;
-import io.tidemark.junit5.internal.extension.DeclaredClusters;
 import io.tidemark.junit5.KafkaCluster;
+import io.tidemark.junit5.internal.extension.DeclaredClusters;
 import java.net.URI;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.ApplicationContext;

@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.frameworks;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.chaos.internal.replay.SuiteReplays;
 import io.tidemark.chaos.internal.replay.TestRecording;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import java.util.Optional;
 import java.util.ServiceLoader;
 

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.killtests;
 
-import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.internal.engine.injection.Trial;
 import io.tidemark.chaos.internal.engine.result.Cause;
@@ -8,6 +7,7 @@ import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.engine.result.TrialResult;
 import io.tidemark.chaos.internal.engine.result.TrialResult.Outcome;
 import io.tidemark.chaos.internal.engine.result.Violation;
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.chaos.internal.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.internal.time.SystemTime;
 import java.util.List;

@@ -1,16 +1,15 @@
 package io.tidemark.chaos.internal.killtests;
 
-import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.chaos.internal.engine.injection.Trial;
 import io.tidemark.chaos.internal.engine.report.RunOutput;
 import io.tidemark.chaos.internal.engine.result.Coverage;
 import io.tidemark.chaos.internal.engine.result.Gap;
 import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.chaos.internal.engine.result.TrialResult;
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.requests.ClientFault;
-
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.killtests;
 
-import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.internal.engine.TrialLoop;
 import io.tidemark.chaos.internal.engine.injection.FaultInjector;
@@ -11,6 +10,8 @@ import io.tidemark.chaos.internal.engine.instances.SupervisedWaits;
 import io.tidemark.chaos.internal.engine.result.Moment;
 import io.tidemark.chaos.internal.engine.result.TrialResult;
 import io.tidemark.chaos.internal.engine.result.TrialResult.Outcome;
+import io.tidemark.chaos.internal.engine.run.Interruption;
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.chaos.internal.engine.traffic.GroupActivity;
 import io.tidemark.chaos.internal.engine.traffic.InstanceActivity;
 import io.tidemark.chaos.internal.engine.traffic.Timing;
@@ -21,7 +22,6 @@ import io.tidemark.chaos.internal.engine.waiting.ApplicationWait;
 import io.tidemark.chaos.internal.proxy.Gateways;
 import io.tidemark.internal.explain.causes.LastKill;
 import io.tidemark.internal.modules.ExactClaims;
-import io.tidemark.chaos.internal.engine.run.Interruption;
 import io.tidemark.internal.support.waiting.Wait;
 import java.time.Duration;
 import java.util.List;

@@ -1,20 +1,20 @@
 package io.tidemark.chaos.internal.killtests;
 
-import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.internal.engine.instances.Instances;
 import io.tidemark.chaos.internal.engine.instances.SupervisedWaits;
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.chaos.internal.engine.traffic.Step;
 import io.tidemark.chaos.internal.engine.traffic.Traffic;
 import io.tidemark.chaos.internal.engine.traffic.Trigger;
 import io.tidemark.chaos.internal.engine.waiting.ApplicationWait;
+import io.tidemark.chaos.internal.killtests.KillSequence.Settings;
 import io.tidemark.chaos.internal.proxy.Gateways;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.modules.ExactClaims;
 import io.tidemark.internal.support.names.KnownNames;
-import io.tidemark.chaos.internal.killtests.KillSequence.Settings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.replay;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterSecrets;
 import io.tidemark.chaos.internal.engine.report.Progress;
@@ -11,9 +10,10 @@ import io.tidemark.chaos.internal.replay.report.FailureText;
 import io.tidemark.chaos.internal.replay.report.ReplayJudgement;
 import io.tidemark.chaos.internal.replay.report.TestResult;
 import io.tidemark.chaos.internal.replay.report.TestSummary;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest.Demands;
 import io.tidemark.chaos.internal.stores.CannotRestore;
 import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.chaos.internal.replay.request.ReplayRequest.Demands;
 import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.names.RunProperties;
 import io.tidemark.internal.support.text.RecordText;

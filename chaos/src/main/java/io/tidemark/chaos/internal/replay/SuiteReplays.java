@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.replay;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.chaos.internal.replay.report.RunReport;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,8 +25,7 @@ public final class SuiteReplays {
      *
      * @param ofFramework returns the application that a framework runs for the test, if there is one
      */
-    public synchronized TestRecording record(
-            ReplayRequest test, Supplier<Optional<ReplayedApplication>> ofFramework) {
+    public synchronized TestRecording record(ReplayRequest test, Supplier<Optional<ReplayedApplication>> ofFramework) {
         try {
             while (running.stream().anyMatch(other -> other.isReplaying && other.shares(test))) {
                 wait();

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.replay;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterRecording;
@@ -28,11 +27,12 @@ import io.tidemark.chaos.internal.replay.loop.Noise;
 import io.tidemark.chaos.internal.replay.loop.ReplaySequence;
 import io.tidemark.chaos.internal.replay.report.BurstResult;
 import io.tidemark.chaos.internal.replay.report.TestResult;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest.Demands;
 import io.tidemark.chaos.internal.stores.LastRestore;
 import io.tidemark.chaos.internal.stores.SavedStores;
 import io.tidemark.chaos.internal.stores.StoreGuard;
 import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.chaos.internal.replay.request.ReplayRequest.Demands;
 import io.tidemark.internal.support.failures.Mistake;
 import io.tidemark.state.GroupState;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.tidemark.chaos.internal.replay;
 
-import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.chaos.internal.engine.forks.BuildRun;
 import io.tidemark.chaos.internal.engine.forks.FolderLock;
 import io.tidemark.chaos.internal.engine.forks.StartOfRun;
+import io.tidemark.chaos.internal.time.SystemTime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.stores;
 
-import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.chaos.internal.tables.ObjectName;
+import io.tidemark.chaos.internal.time.SystemTime;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;

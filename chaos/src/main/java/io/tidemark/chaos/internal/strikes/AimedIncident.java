@@ -1,12 +1,12 @@
 package io.tidemark.chaos.internal.strikes;
 
-import io.tidemark.internal.audit.Target;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterInternals;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.time.Threads;
+import io.tidemark.internal.audit.Target;
 import io.tidemark.internal.nodes.account.AccountKeeper;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.requests.ObservedMessage;

@@ -1,13 +1,13 @@
 package io.tidemark.chaos.internal.strikes;
 
-import io.tidemark.internal.audit.Attempts;
-import io.tidemark.internal.audit.Target;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterNode;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.internal.audit.Attempts;
+import io.tidemark.internal.audit.Target;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;

@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.strikes;
 
-import io.tidemark.internal.audit.Target;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.audit.Target;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.AccountKeeper;
 import io.tidemark.internal.nodes.account.ClientProfile;

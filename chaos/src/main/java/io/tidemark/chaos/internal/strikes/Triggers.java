@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.strikes;
 
-import io.tidemark.internal.audit.Target;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.message.EndTxnRequest;
@@ -9,6 +8,7 @@ import io.tidemark.broker.protocol.message.ProduceRequest;
 import io.tidemark.broker.protocol.message.TxnOffsetCommitRequest;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.audit.Target;
 import io.tidemark.internal.nodes.account.AccountKeeper;
 import io.tidemark.requests.ObservedMessage;
 import java.util.ArrayList;

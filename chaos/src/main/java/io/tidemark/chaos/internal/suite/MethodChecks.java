@@ -1,16 +1,15 @@
 package io.tidemark.chaos.internal.suite;
 
-import io.tidemark.chaos.internal.suite.repeat.CheckedTest;
+import io.tidemark.Cluster;
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.chaos.internal.suite.habits.HabitCheck;
 import io.tidemark.chaos.internal.suite.incidents.IncidentCheck;
 import io.tidemark.chaos.internal.suite.nearmiss.NearMissCheck;
+import io.tidemark.chaos.internal.suite.repeat.CheckedTest;
 import io.tidemark.chaos.internal.suite.repeat.Repetitions;
-import io.tidemark.chaos.internal.engine.run.TestBody;
-import io.tidemark.Cluster;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.Incident;
 import io.tidemark.settings.NearMisses;
-import io.tidemark.chaos.internal.killtests.TestRun;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.tables;
 
-import io.tidemark.internal.content.fields.ValueText;
 import io.tidemark.chaos.internal.tables.Table.Column;
+import io.tidemark.internal.content.fields.ValueText;
 import java.sql.Blob;
 import java.sql.Clob;
 import java.sql.Connection;

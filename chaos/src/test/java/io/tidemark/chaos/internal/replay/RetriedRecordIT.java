@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.replay;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static io.tidemark.chaos.internal.replay.SagaService.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +10,7 @@ import io.tidemark.chaos.internal.engine.result.Guarantee;
 import io.tidemark.chaos.internal.engine.result.Target;
 import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.comparison.Guarantees.Finding;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.replay;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static io.tidemark.chaos.internal.replay.SagaService.sql;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -14,6 +13,7 @@ import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.SagaService.Form;
 import io.tidemark.chaos.internal.replay.report.BurstResult;
 import io.tidemark.chaos.internal.replay.report.TestResult;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.replay;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
@@ -8,6 +7,7 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
 import io.tidemark.chaos.internal.frameworks.TestReplays;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.stores;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static io.tidemark.chaos.internal.stores.DatabaseServer.POSTGRES;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -14,6 +13,7 @@ import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.proxy.service.ServiceRequest;
 import io.tidemark.chaos.internal.proxy.service.Witness;
 import io.tidemark.chaos.internal.replay.TestRecording;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.PrintStream;

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.stores;
 
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -9,6 +8,7 @@ import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.TestedApplication;
 import io.tidemark.chaos.internal.frameworks.TestReplays;
 import io.tidemark.chaos.internal.replay.TestRecording;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.requests.FaultKind;
 import java.sql.Connection;
 import java.sql.DriverManager;

@@ -1,11 +1,11 @@
 package io.tidemark.chaos.internal.strikes;
 
-import io.tidemark.internal.audit.Audit;
-import io.tidemark.internal.audit.AuditFinding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
+import io.tidemark.internal.audit.Audit;
+import io.tidemark.internal.audit.AuditFinding;
 import io.tidemark.state.ReplicaRecord;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,5 @@
 package io.tidemark.chaos.internal.strikes;
 
-import io.tidemark.internal.audit.Audit;
-import io.tidemark.internal.audit.AuditFinding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 import static org.awaitility.Awaitility.await;
@@ -10,6 +8,8 @@ import io.tidemark.Cluster;
 import io.tidemark.PartitionHandle;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.internal.audit.Audit;
+import io.tidemark.internal.audit.AuditFinding;
 import io.tidemark.requests.RequestFault;
 import java.time.Duration;
 import java.util.HashMap;

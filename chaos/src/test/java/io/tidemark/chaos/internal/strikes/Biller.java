@@ -1,10 +1,10 @@
 package io.tidemark.chaos.internal.strikes;
 
-import io.tidemark.internal.audit.Audit;
-import io.tidemark.internal.audit.Target;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
+import io.tidemark.internal.audit.Audit;
+import io.tidemark.internal.audit.Target;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

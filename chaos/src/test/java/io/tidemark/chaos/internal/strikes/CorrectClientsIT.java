@@ -1,11 +1,11 @@
 package io.tidemark.chaos.internal.strikes;
 
-import io.tidemark.internal.audit.Audit;
-import io.tidemark.internal.audit.Target;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.internal.strikes.Biller.Style;
+import io.tidemark.internal.audit.Audit;
+import io.tidemark.internal.audit.Target;
 import io.tidemark.state.NodeState;
 import io.tidemark.state.ReplicaRecord;
 import java.util.List;

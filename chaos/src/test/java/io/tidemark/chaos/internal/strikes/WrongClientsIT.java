@@ -1,13 +1,13 @@
 package io.tidemark.chaos.internal.strikes;
 
-import io.tidemark.internal.audit.Audit;
-import io.tidemark.internal.audit.AuditFinding;
-import io.tidemark.internal.audit.Target;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.internal.strikes.Biller.Style;
+import io.tidemark.internal.audit.Audit;
+import io.tidemark.internal.audit.AuditFinding;
+import io.tidemark.internal.audit.Target;
 import io.tidemark.state.ReplicaRecord;
 import java.util.List;
 import java.util.Map;

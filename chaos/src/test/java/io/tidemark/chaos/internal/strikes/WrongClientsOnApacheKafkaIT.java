@@ -1,8 +1,5 @@
 package io.tidemark.chaos.internal.strikes;
 
-import io.tidemark.internal.audit.Audit;
-import io.tidemark.internal.audit.AuditFinding;
-import io.tidemark.internal.audit.Target;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -12,6 +9,9 @@ import io.tidemark.PartitionHandle;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.chaos.internal.strikes.Biller.Style;
+import io.tidemark.internal.audit.Audit;
+import io.tidemark.internal.audit.AuditFinding;
+import io.tidemark.internal.audit.Target;
 import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.requests.RequestRule;

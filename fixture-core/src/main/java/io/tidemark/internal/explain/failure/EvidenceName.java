@@ -1,11 +1,6 @@
 package io.tidemark.internal.explain.failure;
 
 import io.tidemark.internal.support.html.Html;
-import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collections;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**

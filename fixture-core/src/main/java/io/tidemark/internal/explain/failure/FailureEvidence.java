@@ -62,7 +62,10 @@ public final class FailureEvidence implements Consumer<Cluster> {
      * @param isRepetition true if the result of this run is not that of the test
      */
     public FailureEvidence(
-            Supplier<EvidenceName> name, Function<String, Optional<String>> settings, Consumer<Path> attachments, boolean isRepetition) {
+            Supplier<EvidenceName> name,
+            Function<String, Optional<String>> settings,
+            Consumer<Path> attachments,
+            boolean isRepetition) {
         this.isRepetition = isRepetition;
         this.name = name;
         this.settings = settings;
@@ -79,7 +82,8 @@ public final class FailureEvidence implements Consumer<Cluster> {
         return new FailureEvidence(
                 () -> EvidenceName.of(testClass, testName),
                 setting -> Optional.ofNullable(System.getProperty(setting)),
-                page -> {}, false);
+                page -> {},
+                false);
     }
 
     /** Adds a condition under which the test may still fail after its clusters have ended. */

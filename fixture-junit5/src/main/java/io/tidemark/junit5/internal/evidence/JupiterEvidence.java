@@ -21,7 +21,8 @@ public final class JupiterEvidence {
                 () -> nameOf(context),
                 context::getConfigurationParameter,
                 page -> PageAttachment.publish(context, page),
-                context.getConfigurationParameter(NestedInvocation.IS_REPETITION).isPresent());
+                context.getConfigurationParameter(NestedInvocation.IS_REPETITION)
+                        .isPresent());
     }
 
     /** Returns the failure to report: with its cause in the message, unless the run has turned that off. */

@@ -1,10 +1,10 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.ClientClock;
-import io.tidemark.junit5.KillEverywhere;
 import io.tidemark.backend.Capability;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.internal.clients.time.ClientTime;
+import io.tidemark.junit5.ClientClock;
+import io.tidemark.junit5.KillEverywhere;
 import io.tidemark.junit5.internal.nested.NestedInvocation;
 import io.tidemark.junit5.internal.nested.NestedTestRun;
 import org.jspecify.annotations.Nullable;

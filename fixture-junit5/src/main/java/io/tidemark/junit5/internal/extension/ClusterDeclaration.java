@@ -1,15 +1,15 @@
 package io.tidemark.junit5.internal.extension;
 
+import io.tidemark.Cluster;
+import io.tidemark.ClusterPage;
+import io.tidemark.broker.acl.ResourceType;
+import io.tidemark.internal.modules.SchemaRegistryProvider;
 import io.tidemark.junit5.Allow;
 import io.tidemark.junit5.ClusterExtension;
 import io.tidemark.junit5.FromCluster;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.junit5.User;
-import io.tidemark.Cluster;
-import io.tidemark.ClusterPage;
-import io.tidemark.broker.acl.ResourceType;
-import io.tidemark.internal.modules.SchemaRegistryProvider;
 import io.tidemark.security.Security;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.NearMisses;

@@ -1,9 +1,9 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.ClusterMatrix;
-import io.tidemark.junit5.GroupProtocol;
 import io.tidemark.Cluster;
 import io.tidemark.internal.clients.injection.ConsumerProtocol;
+import io.tidemark.junit5.ClusterMatrix;
+import io.tidemark.junit5.GroupProtocol;
 import io.tidemark.junit5.internal.nested.ClientVersion;
 import io.tidemark.settings.BackendType;
 import java.lang.reflect.Method;

@@ -1,9 +1,9 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.ExtensionAccess;
-import io.tidemark.junit5.ClusterExtension;
-import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.Cluster;
+import io.tidemark.junit5.ClusterExtension;
+import io.tidemark.junit5.ExtensionAccess;
+import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.settings.NearMisses;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;

@@ -1,8 +1,8 @@
 package io.tidemark.junit5.internal.extension;
 
+import io.tidemark.Cluster;
 import io.tidemark.junit5.ClusterExtension;
 import io.tidemark.junit5.KafkaCluster;
-import io.tidemark.Cluster;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package io.tidemark.junit5.internal.extension;
 
+import io.tidemark.Cluster;
 import io.tidemark.junit5.BootstrapServers;
 import io.tidemark.junit5.ClusterExtension;
 import io.tidemark.junit5.KafkaCluster;
-import io.tidemark.Cluster;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;

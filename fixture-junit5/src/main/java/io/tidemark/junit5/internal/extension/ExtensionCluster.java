@@ -1,7 +1,7 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.ClusterExtension;
 import io.tidemark.Cluster;
+import io.tidemark.junit5.ClusterExtension;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;

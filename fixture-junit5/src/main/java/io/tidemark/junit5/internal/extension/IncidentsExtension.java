@@ -1,7 +1,7 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.Incidents;
 import io.tidemark.chaos.internal.suite.report.TestFindings;
+import io.tidemark.junit5.Incidents;
 import io.tidemark.settings.Incident;
 import java.util.Objects;
 import java.util.stream.Collectors;

@@ -1,15 +1,15 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.BootstrapServers;
-import io.tidemark.junit5.FromCluster;
-import io.tidemark.junit5.KafkaCluster;
-import io.tidemark.junit5.Topic;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterClock;
 import io.tidemark.TopicHandle;
 import io.tidemark.clients.ApplicationSerdes;
 import io.tidemark.clients.ClientConfig;
 import io.tidemark.internal.modules.SchemaRegistryProvider;
+import io.tidemark.junit5.BootstrapServers;
+import io.tidemark.junit5.FromCluster;
+import io.tidemark.junit5.KafkaCluster;
+import io.tidemark.junit5.Topic;
 import io.tidemark.junit5.internal.nested.NestedInvocation;
 import io.tidemark.spi.InjectionPoint;
 import io.tidemark.spi.InjectionScope;

@@ -1,9 +1,9 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.internal.evidence.JupiterEvidence;
 import io.tidemark.chaos.internal.suite.repeat.CheckedTest;
 import io.tidemark.chaos.internal.suite.report.RunSettings;
 import io.tidemark.internal.explain.failure.FailureEvidence;
+import io.tidemark.junit5.internal.evidence.JupiterEvidence;
 import io.tidemark.junit5.internal.nested.ClientsLoader;
 import io.tidemark.junit5.internal.nested.NestedInvocation;
 import io.tidemark.junit5.internal.nested.NestedTestRun;
@@ -41,7 +41,8 @@ public record JupiterTest(ExtensionContext context, Supplier<ClassLoader> classe
 
     @Override
     public String name() {
-        return context.getRequiredTestClass().getSimpleName() + "." + context.getRequiredTestMethod().getName();
+        return context.getRequiredTestClass().getSimpleName() + "."
+                + context.getRequiredTestMethod().getName();
     }
 
     @Override
@@ -79,7 +80,8 @@ public record JupiterTest(ExtensionContext context, Supplier<ClassLoader> classe
     @Override
     public boolean isOrdered() {
         return AnnotationSupport.isAnnotated(context.getRequiredTestClass(), TestMethodOrder.class)
-                || context.getConfigurationParameter("junit.jupiter.testmethod.order.default").isPresent();
+                || context.getConfigurationParameter("junit.jupiter.testmethod.order.default")
+                        .isPresent();
     }
 
     @Override
@@ -113,11 +115,13 @@ public record JupiterTest(ExtensionContext context, Supplier<ClassLoader> classe
     }
 
     @Override
-    public Optional<Throwable> repeat(Map<String, String> settings, Optional<Duration> timeout, Map<String, String> entries) {
+    public Optional<Throwable> repeat(
+            Map<String, String> settings, Optional<Duration> timeout, Map<String, String> entries) {
         NestedInvocation.requireLauncher("Repeating a test");
         Map<String, String> parameters = new HashMap<>(settings);
         parameters.put(NestedInvocation.IS_REPETITION, "true");
-        timeout.ifPresent(given -> parameters.put(TIMEOUT, context.getConfigurationParameter(TIMEOUT).orElse(given.toNanos() + " ns")));
+        timeout.ifPresent(given -> parameters.put(
+                TIMEOUT, context.getConfigurationParameter(TIMEOUT).orElse(given.toNanos() + " ns")));
         ClassLoader loader = classes.get();
         synchronized (loader) {
             Throwable thrown;
@@ -137,7 +141,8 @@ public record JupiterTest(ExtensionContext context, Supplier<ClassLoader> classe
     public CheckedTest untilEndOfRun() {
         JupiterRun run = run();
         Optional<String> now = obstacle();
-        return new JupiterTest(context, () -> run.copyOf(context.getRequiredTestClass().getClassLoader()), () -> now);
+        return new JupiterTest(
+                context, () -> run.copyOf(context.getRequiredTestClass().getClassLoader()), () -> now);
     }
 
     @Override

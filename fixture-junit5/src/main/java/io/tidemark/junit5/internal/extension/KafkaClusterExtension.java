@@ -1,16 +1,13 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.internal.evidence.JupiterEvidence;
+import io.tidemark.Cluster;
+import io.tidemark.internal.support.names.RunProperties;
 import io.tidemark.junit5.ClusterExtension;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.KillEverywhere;
-import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
-import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
-import io.tidemark.Cluster;
-import io.tidemark.internal.support.names.RunProperties;
+import io.tidemark.junit5.internal.evidence.JupiterEvidence;
 import io.tidemark.junit5.internal.frameworks.SpringContexts;
 import io.tidemark.junit5.internal.runners.ExportedParameters;
-import io.tidemark.internal.explain.failure.FailureEvidence;
 import io.tidemark.settings.BackendType;
 import io.tidemark.spi.InjectionPoint;
 import java.lang.reflect.Constructor;
@@ -27,10 +24,12 @@ import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
+import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.extension.TestInstancePostProcessor;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.opentest4j.TestAbortedException;
@@ -42,8 +41,8 @@ import org.opentest4j.TestAbortedException;
  */
 public final class KafkaClusterExtension
         implements TestExecutionExceptionHandler,
- LifecycleMethodExecutionExceptionHandler,
- BeforeAllCallback,
+                LifecycleMethodExecutionExceptionHandler,
+                BeforeAllCallback,
                 TestInstancePostProcessor,
                 BeforeEachCallback,
                 AfterTestExecutionCallback,

@@ -1,15 +1,14 @@
 package io.tidemark.junit5.internal.extension;
 
+import io.tidemark.chaos.exactlyonce.PipelineAccess;
+import io.tidemark.chaos.internal.killtests.KillSequence;
+import io.tidemark.chaos.internal.killtests.TestRun;
 import io.tidemark.junit5.ClusterMatrix;
 import io.tidemark.junit5.KillEverywhere;
-import io.tidemark.chaos.internal.killtests.KillSequence;
-import io.tidemark.chaos.exactlyonce.PipelineAccess;
-import io.tidemark.chaos.internal.killtests.TestRun;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.Spliterator;
 import java.util.Spliterators;
@@ -49,12 +48,12 @@ public final class KillInvocations implements TestTemplateInvocationContextProvi
                     place(method) + ": it cannot be combined with @ClusterMatrix; put them on two methods");
         }
         Iterator<TestRun> runs = PipelineAccess.killRuns(
-                        new KillSequence.Settings(
-                                annotation.client(),
-                                Set.of(annotation.faults()),
-                                Set.of(annotation.sameRecords()),
-                                Duration.ofSeconds(annotation.timeLimitSeconds())),
-                        context.getRequiredTestClass().getName().replace('$', '.') + "." + method.getName());
+                new KillSequence.Settings(
+                        annotation.client(),
+                        Set.of(annotation.faults()),
+                        Set.of(annotation.sameRecords()),
+                        Duration.ofSeconds(annotation.timeLimitSeconds())),
+                context.getRequiredTestClass().getName().replace('$', '.') + "." + method.getName());
         return StreamSupport.stream(Spliterators.spliteratorUnknownSize(runs, Spliterator.ORDERED), false)
                 .map(NamedRun::new);
     }

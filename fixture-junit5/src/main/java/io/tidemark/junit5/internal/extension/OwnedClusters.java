@@ -1,9 +1,9 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.Cluster;
 import io.tidemark.TestMistakes;
 import io.tidemark.internal.support.failures.Closing;
+import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.internal.extension.ClusterDeclaration.Lease;
 import java.util.Collection;
 import java.util.LinkedHashMap;

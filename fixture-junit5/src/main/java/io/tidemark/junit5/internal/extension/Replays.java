@@ -1,15 +1,14 @@
 package io.tidemark.junit5.internal.extension;
 
+import io.tidemark.Cluster;
+import io.tidemark.broker.text.BooleanSetting;
+import io.tidemark.chaos.internal.frameworks.TestReplays;
+import io.tidemark.chaos.internal.replay.TestRecording;
+import io.tidemark.chaos.internal.replay.request.ReplayRequest;
 import io.tidemark.junit5.ExtensionAccess;
 import io.tidemark.junit5.KillEverywhere;
 import io.tidemark.junit5.Replay;
 import io.tidemark.junit5.ReplayedStore;
-import io.tidemark.chaos.internal.replay.TestRecording;
-import io.tidemark.chaos.internal.replay.request.ReplayRequest;
-import io.tidemark.Cluster;
-import io.tidemark.broker.text.BooleanSetting;
-import io.tidemark.chaos.internal.frameworks.TestReplays;
-import io.tidemark.internal.support.names.ProcessConsole;
 import io.tidemark.junit5.internal.nested.NestedInvocation;
 import io.tidemark.requests.FaultKind;
 import java.lang.reflect.Method;
@@ -19,7 +18,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
@@ -78,7 +76,8 @@ public final class Replays implements InvocationInterceptor, AfterTestExecutionC
         Optional<Replay> annotation = annotationOf(context);
         if ((annotation.isEmpty() && !isOn(context))
                 || context.getStore(NAMESPACE).get(RECORDING) != null
-                || context.getConfigurationParameter(NestedInvocation.IS_REPETITION).isPresent()) {
+                || context.getConfigurationParameter(NestedInvocation.IS_REPETITION)
+                        .isPresent()) {
             return;
         }
         // The drop-in calls first, and its broker may be one that another test has left running.
@@ -109,8 +108,7 @@ public final class Replays implements InvocationInterceptor, AfterTestExecutionC
         }
     }
 
-    private static void replay(
-            TestRecording recording, Supplier<List<Cluster>> clusters, ExtensionContext context) {
+    private static void replay(TestRecording recording, Supplier<List<Cluster>> clusters, ExtensionContext context) {
         if (!recording.hasWrites()) {
             List<Cluster> known = new ArrayList<>(KafkaClusterExtension.clustersOf(context));
             known.addAll(clusters.get());
@@ -172,7 +170,8 @@ public final class Replays implements InvocationInterceptor, AfterTestExecutionC
     public void afterTestExecution(ExtensionContext context) {
         if (context.getStore(NAMESPACE).get(RECORDING) == null
                 && context.getExecutionException().isEmpty()
-                && context.getConfigurationParameter(NestedInvocation.IS_REPETITION).isEmpty()) {
+                && context.getConfigurationParameter(NestedInvocation.IS_REPETITION)
+                        .isEmpty()) {
             throw new ExtensionConfigurationException("@Replay needs a cluster of Tidemark that runs before "
                     + context.getRequiredTestMethod().getName()
                     + " begins, and a plain or parameterized test. Add @KafkaCluster, or the drop-in");

@@ -1,23 +1,21 @@
 package io.tidemark.junit5.internal.extension;
 
+import io.tidemark.Cluster;
+import io.tidemark.chaos.Chaos;
+import io.tidemark.chaos.internal.engine.run.TestBody;
+import io.tidemark.chaos.internal.suite.MethodChecks;
+import io.tidemark.chaos.internal.suite.report.RunSettings;
 import io.tidemark.junit5.KillEverywhere;
 import io.tidemark.junit5.WithoutHabits;
-import io.tidemark.chaos.internal.engine.run.TestBody;
-import io.tidemark.Cluster;
-import io.tidemark.chaos.internal.suite.report.RunSettings;
-import io.tidemark.chaos.internal.suite.MethodChecks;
 import io.tidemark.junit5.internal.nested.NestedInvocation;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.Incident;
 import io.tidemark.settings.NearMisses;
-import io.tidemark.chaos.internal.killtests.TestRun;
 import java.util.Arrays;
-import io.tidemark.chaos.Chaos;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -34,8 +32,7 @@ public final class TestChecks {
     private TestChecks() {}
 
     /** Runs the test method. The runs of {@link KillEverywhere} depend on each other, so they have no checks. */
-    static void around(ExtensionContext context, TestScope scope, TestRunState run, TestBody method)
-            throws Throwable {
+    static void around(ExtensionContext context, TestScope scope, TestRunState run, TestBody method) throws Throwable {
         Map<Cluster, NearMisses> clusters = scope.nearMissesInReach();
         NearMisses ofRun = new RunSettings(context::getConfigurationParameter).nearMisses();
         clusters.replaceAll((cluster, declared) -> declared == NearMisses.DEFAULT ? ofRun : declared);
@@ -43,7 +40,8 @@ public final class TestChecks {
         String incidents = incidentsOf(context);
         boolean isPlain = habits.isEmpty()
                 && incidents.isEmpty()
-                && context.getConfigurationParameter(NestedInvocation.IS_REPETITION).isEmpty();
+                && context.getConfigurationParameter(NestedInvocation.IS_REPETITION)
+                        .isEmpty();
         if (clusters.values().stream().allMatch(each -> each == NearMisses.IGNORE && isPlain)
                 || AnnotationSupport.isAnnotated(context.getRequiredTestMethod(), KillEverywhere.class)) {
             method.run();

@@ -2,11 +2,11 @@ package io.tidemark.junit5.internal.extension;
 
 import io.tidemark.Cluster;
 import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.internal.explain.failure.ParallelTests;
 import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.junit5.internal.nested.ClientVersion;
 import io.tidemark.junit5.internal.nested.ClientsLoader;
-import io.tidemark.internal.explain.failure.ParallelTests;
 import io.tidemark.settings.BackendType;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;

@@ -1,6 +1,5 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.internal.evidence.JupiterEvidence;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.RunningTests;
@@ -9,10 +8,11 @@ import io.tidemark.clients.ApplicationSerdes;
 import io.tidemark.errors.ClusterException;
 import io.tidemark.errors.UnsupportedByBackendException;
 import io.tidemark.internal.content.logged.ErrorBook;
-import io.tidemark.internal.support.failures.Closing;
-import io.tidemark.junit5.internal.extension.ClusterDeclaration.Lease;
 import io.tidemark.internal.explain.failure.FailureEvidence;
 import io.tidemark.internal.explain.failure.ParallelTests;
+import io.tidemark.internal.support.failures.Closing;
+import io.tidemark.junit5.internal.evidence.JupiterEvidence;
+import io.tidemark.junit5.internal.extension.ClusterDeclaration.Lease;
 import io.tidemark.settings.BackendType;
 import io.tidemark.settings.NearMisses;
 import io.tidemark.spi.InjectionScope;

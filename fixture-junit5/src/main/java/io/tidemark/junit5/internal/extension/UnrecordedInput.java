@@ -1,6 +1,5 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.Replay;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.RunningTests;
@@ -9,6 +8,7 @@ import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.internal.support.names.FixtureClients;
+import io.tidemark.junit5.Replay;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

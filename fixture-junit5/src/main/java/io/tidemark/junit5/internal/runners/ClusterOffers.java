@@ -1,13 +1,13 @@
 package io.tidemark.junit5.internal.runners;
 
+import io.tidemark.Cluster;
+import io.tidemark.ClusterStartListener;
+import io.tidemark.chaos.internal.suite.effects.JudgedHabits;
 import io.tidemark.chaos.internal.suite.report.EvidenceFiles;
 import io.tidemark.chaos.internal.suite.report.ReportOutput;
 import io.tidemark.chaos.internal.suite.report.RunSettings;
 import io.tidemark.chaos.internal.suite.report.Section;
 import io.tidemark.chaos.internal.suite.report.TestFindings;
-import io.tidemark.Cluster;
-import io.tidemark.ClusterStartListener;
-import io.tidemark.chaos.internal.suite.effects.JudgedHabits;
 import io.tidemark.internal.audit.origins.Subjects;
 import io.tidemark.settings.Habit;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package io.tidemark.junit5.internal.runners;
 
+import io.tidemark.chaos.internal.engine.forks.BuildRun;
 import io.tidemark.chaos.internal.suite.report.ReportOutput;
 import io.tidemark.chaos.internal.suite.report.RunProgress;
 import io.tidemark.chaos.internal.suite.report.RunReport;
@@ -7,7 +8,6 @@ import io.tidemark.chaos.internal.suite.report.RunSettings;
 import io.tidemark.chaos.internal.suite.report.Section;
 import io.tidemark.chaos.internal.suite.report.TestFindings;
 import io.tidemark.chaos.internal.suite.report.TestResult;
-import io.tidemark.chaos.internal.engine.forks.BuildRun;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.time.Duration;

@@ -1,11 +1,10 @@
 package io.tidemark.junit5.internal.runners;
 
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.chaos.internal.suite.report.RunReport;
 import io.tidemark.chaos.internal.suite.report.RunSettings;
 import io.tidemark.chaos.internal.suite.report.TestFindings;
-import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.internal.support.names.RunProperties;
-import io.tidemark.chaos.internal.killtests.TestRun;
 import java.lang.annotation.Annotation;
 import java.util.Collection;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.tidemark.junit5.internal.runners;
 
+import io.tidemark.ClusterStartListener;
 import io.tidemark.chaos.internal.suite.report.ReportOutput;
 import io.tidemark.chaos.internal.suite.report.RunSettings;
 import io.tidemark.chaos.internal.suite.report.Section;
 import io.tidemark.chaos.internal.suite.report.TestFindings;
-import io.tidemark.ClusterStartListener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;

@@ -6,7 +6,6 @@ import io.tidemark.internal.support.names.ProcessConsole;
 import io.tidemark.internal.support.names.ReplayNotice;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.platform.engine.ConfigurationParameters;

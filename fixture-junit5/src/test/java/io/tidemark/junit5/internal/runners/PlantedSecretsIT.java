@@ -1,10 +1,5 @@
 package io.tidemark.junit5.internal.runners;
 
-import io.tidemark.chaos.internal.suite.report.Observation;
-import io.tidemark.chaos.internal.suite.report.RunReport;
-import io.tidemark.chaos.internal.suite.report.RunSettings;
-import io.tidemark.chaos.internal.suite.report.Section;
-import io.tidemark.chaos.internal.suite.report.TestFindings;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,6 +14,11 @@ import io.tidemark.chaos.internal.engine.result.Coverage;
 import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.chaos.internal.engine.result.Violation;
+import io.tidemark.chaos.internal.suite.report.Observation;
+import io.tidemark.chaos.internal.suite.report.RunReport;
+import io.tidemark.chaos.internal.suite.report.RunSettings;
+import io.tidemark.chaos.internal.suite.report.Section;
+import io.tidemark.chaos.internal.suite.report.TestFindings;
 import io.tidemark.evidence.Evidence;
 import io.tidemark.internal.content.secrets.Secrets;
 import java.io.IOException;

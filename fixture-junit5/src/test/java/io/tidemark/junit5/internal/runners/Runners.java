@@ -1,9 +1,9 @@
 package io.tidemark.junit5.internal.runners;
 
-import io.tidemark.chaos.internal.suite.report.Section;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
+import io.tidemark.chaos.internal.suite.report.Section;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.junit5.WithoutHabits;

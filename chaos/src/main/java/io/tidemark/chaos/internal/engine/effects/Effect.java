@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.engine.effects;
 
-import io.tidemark.internal.content.secrets.SecretRule;
 import io.tidemark.internal.content.fields.Times;
+import io.tidemark.internal.content.secrets.SecretRule;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -1,9 +1,9 @@
 package io.tidemark.chaos.internal.engine.report;
 
 import io.tidemark.chaos.internal.engine.forks.BuildRun;
-import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.chaos.internal.engine.forks.FolderLock;
 import io.tidemark.chaos.internal.engine.forks.StartOfRun;
+import io.tidemark.internal.support.forks.EvidenceFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

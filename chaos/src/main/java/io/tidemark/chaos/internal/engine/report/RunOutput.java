@@ -1,10 +1,10 @@
 package io.tidemark.chaos.internal.engine.report;
 
-import io.tidemark.internal.content.logged.DivertedConsole;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.internal.engine.result.Report;
 import io.tidemark.chaos.internal.engine.result.Violation;
+import io.tidemark.internal.content.logged.DivertedConsole;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.internal.support.html.Html;

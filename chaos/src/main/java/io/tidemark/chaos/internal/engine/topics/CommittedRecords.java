@@ -158,7 +158,8 @@ public final class CommittedRecords<T> {
     private static long keptOf(Position last, PartitionHandle log, PartitionState partition) {
         return partition.leaderEpoch() == last.leaderEpoch()
                 ? last.offset()
-                : ClusterInternals.inspection(log).endBeforeLeaderEpoch(partition, last.leaderEpoch() + 1, last.offset());
+                : ClusterInternals.inspection(log)
+                        .endBeforeLeaderEpoch(partition, last.leaderEpoch() + 1, last.offset());
     }
 
     /** Returns a record as a deserializer of the test needs it. */

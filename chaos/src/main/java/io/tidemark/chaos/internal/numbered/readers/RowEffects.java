@@ -3,9 +3,9 @@ package io.tidemark.chaos.internal.numbered.readers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.chaos.internal.engine.effects.Effect;
-import io.tidemark.internal.content.secrets.SecretRule;
 import io.tidemark.chaos.internal.tables.Table;
 import io.tidemark.internal.content.fields.Fields;
+import io.tidemark.internal.content.secrets.SecretRule;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.tidemark.chaos.internal.numbered.readers;
 
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.engine.traffic.Timing;
-import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.chaos.internal.tables.ObjectName;
 import io.tidemark.chaos.internal.tables.Table;
 import io.tidemark.chaos.internal.tables.TableScanner;
+import io.tidemark.chaos.internal.time.SystemTime;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;

@@ -2,9 +2,9 @@ package io.tidemark.chaos.internal.numbered.twins;
 
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
-import io.tidemark.internal.content.secrets.SecretRule;
 import io.tidemark.internal.content.fields.Names;
 import io.tidemark.internal.content.fields.Times;
+import io.tidemark.internal.content.secrets.SecretRule;
 import io.tidemark.internal.support.html.Html;
 import java.util.Collection;
 import java.util.Collections;

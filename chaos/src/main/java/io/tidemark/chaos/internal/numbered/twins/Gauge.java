@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.numbered.twins;
 
 import io.tidemark.chaos.internal.engine.effects.Place;
-import io.tidemark.internal.content.secrets.SecretRule;
 import io.tidemark.internal.content.fields.Times;
+import io.tidemark.internal.content.secrets.SecretRule;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,11 +1,11 @@
 package io.tidemark.chaos.internal.numbered.twins;
 
+import io.tidemark.chaos.internal.engine.content.FieldChange;
 import io.tidemark.chaos.internal.engine.effects.Effect;
 import io.tidemark.chaos.internal.engine.effects.Place;
 import io.tidemark.chaos.internal.engine.result.Damage;
-import io.tidemark.internal.content.secrets.SecretRule;
-import io.tidemark.chaos.internal.engine.content.FieldChange;
 import io.tidemark.internal.content.fields.Times;
+import io.tidemark.internal.content.secrets.SecretRule;
 import io.tidemark.internal.support.html.Html;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.tidemark.chaos.internal.replay.report;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.tidemark.chaos.internal.engine.report.Redaction;
-import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.chaos.internal.engine.forks.BuildRun;
-import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.chaos.internal.engine.forks.FolderLock;
 import io.tidemark.chaos.internal.engine.forks.StartOfRun;
+import io.tidemark.chaos.internal.engine.report.Redaction;
+import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.internal.support.names.ProcessConsole;
 import java.io.IOException;
 import java.nio.file.Files;

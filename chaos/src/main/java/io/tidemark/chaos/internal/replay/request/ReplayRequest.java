@@ -9,22 +9,22 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import javax.sql.DataSource;
 
-    /**
-     * A test that is about to begin.
-     *
-     * @param name the full name of its class, and its method
-     * @param demands nothing if the result fails no test
-     * @param databases logins of the test, by the names of their databases
-     * @param patience the longest wait for an application that is not idle
-     */
-    public record ReplayRequest(
-            String name,
-            Object instance,
-            List<Cluster> clusters,
-            Optional<Demands> demands,
-            Map<String, DataSource> databases,
-            List<Store> stores,
-            Duration patience) {
+/**
+ * A test that is about to begin.
+ *
+ * @param name the full name of its class, and its method
+ * @param demands nothing if the result fails no test
+ * @param databases logins of the test, by the names of their databases
+ * @param patience the longest wait for an application that is not idle
+ */
+public record ReplayRequest(
+        String name,
+        Object instance,
+        List<Cluster> clusters,
+        Optional<Demands> demands,
+        Map<String, DataSource> databases,
+        List<Store> stores,
+        Duration patience) {
     /**
      * What need not be written exactly once.
      *

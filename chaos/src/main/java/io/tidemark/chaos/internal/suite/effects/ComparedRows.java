@@ -1,13 +1,13 @@
 package io.tidemark.chaos.internal.suite.effects;
 
 import io.tidemark.chaos.internal.engine.content.FieldChange;
+import io.tidemark.chaos.internal.suite.effects.Judgement.Kind;
+import io.tidemark.chaos.internal.tables.Table;
+import io.tidemark.chaos.internal.tables.Table.Column;
 import io.tidemark.internal.content.fields.Fields;
 import io.tidemark.internal.content.fields.Names;
 import io.tidemark.internal.content.fields.Times;
 import io.tidemark.internal.content.secrets.SecretRule;
-import io.tidemark.chaos.internal.tables.Table;
-import io.tidemark.chaos.internal.tables.Table.Column;
-import io.tidemark.chaos.internal.suite.effects.Judgement.Kind;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.HashSet;

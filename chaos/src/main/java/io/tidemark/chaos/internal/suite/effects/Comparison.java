@@ -1,13 +1,13 @@
 package io.tidemark.chaos.internal.suite.effects;
 
-import io.tidemark.internal.audit.LogAccess;
-import io.tidemark.internal.content.fields.Names;
-import io.tidemark.internal.audit.origins.Subjects;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
-import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.chaos.internal.suite.effects.Judgement.Finding;
 import io.tidemark.chaos.internal.suite.effects.Judgement.Kind;
+import io.tidemark.internal.audit.LogAccess;
+import io.tidemark.internal.audit.origins.Subjects;
+import io.tidemark.internal.content.fields.Names;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.When;

@@ -1,11 +1,11 @@
 package io.tidemark.chaos.internal.suite.effects;
 
-import io.tidemark.internal.content.fields.Fields;
-import io.tidemark.internal.audit.LogAccess;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.chaos.internal.suite.effects.Answer.Difference;
+import io.tidemark.internal.audit.LogAccess;
+import io.tidemark.internal.content.fields.Fields;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.Milestone;

@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.suite.effects;
 
-import io.tidemark.internal.audit.origins.Application;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.types.TopicPartition;
+import io.tidemark.internal.audit.origins.Application;
 import io.tidemark.internal.audit.origins.Application.Role;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.Delivery;

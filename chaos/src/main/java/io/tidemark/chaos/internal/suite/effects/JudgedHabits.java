@@ -1,12 +1,12 @@
 package io.tidemark.chaos.internal.suite.effects;
 
-import io.tidemark.internal.audit.origins.Application;
-import io.tidemark.internal.audit.origins.Subjects;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterHabits;
 import io.tidemark.ClusterInternals;
+import io.tidemark.internal.audit.origins.Application;
 import io.tidemark.internal.audit.origins.Application.Role;
+import io.tidemark.internal.audit.origins.Subjects;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.settings.Habit;
 import java.util.LinkedHashMap;
@@ -33,8 +33,8 @@ public final class JudgedHabits implements AutoCloseable {
         this.subjects = Subjects.of(cluster);
         this.start = ClusterAccount.now(cluster);
         this.redeliveries = chosen.contains(Habit.REDELIVERY) ? new Redeliveries(cluster, start, judgement) : null;
-        this.habits =
-                ClusterInternals.habits(cluster, chosen, clientId -> Application.of(cluster).roleOf(clientId) == Role.TEST);
+        this.habits = ClusterInternals.habits(
+                cluster, chosen, clientId -> Application.of(cluster).roleOf(clientId) == Role.TEST);
         judged.runningTests.incrementAndGet();
         judged.begunTests.incrementAndGet();
     }

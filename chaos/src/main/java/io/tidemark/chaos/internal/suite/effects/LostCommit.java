@@ -1,12 +1,12 @@
 package io.tidemark.chaos.internal.suite.effects;
 
-import io.tidemark.internal.audit.LogAccess;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.ClusterInternals;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.message.OffsetCommitRequest;
 import io.tidemark.errors.ClusterException;
+import io.tidemark.internal.audit.LogAccess;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.requests.ObservedMessage;

@@ -1,14 +1,14 @@
 package io.tidemark.chaos.internal.suite.effects;
 
-import io.tidemark.internal.audit.origins.Application;
-import io.tidemark.internal.content.fields.Fields;
-import io.tidemark.internal.audit.origins.Subjects;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
 import io.tidemark.broker.protocol.ErrorCode;
-import io.tidemark.internal.audit.origins.Application.Role;
 import io.tidemark.chaos.internal.suite.effects.Judgement.Finding;
 import io.tidemark.chaos.internal.suite.effects.Judgement.Kind;
+import io.tidemark.internal.audit.origins.Application;
+import io.tidemark.internal.audit.origins.Application.Role;
+import io.tidemark.internal.audit.origins.Subjects;
+import io.tidemark.internal.content.fields.Fields;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.RefusedWrite;

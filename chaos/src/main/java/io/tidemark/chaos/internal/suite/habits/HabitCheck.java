@@ -1,23 +1,22 @@
 package io.tidemark.chaos.internal.suite.habits;
 
-import io.tidemark.chaos.internal.time.SystemTime;
-import io.tidemark.chaos.internal.suite.repeat.FailureMark;
-import io.tidemark.chaos.internal.suite.repeat.Repetitions;
-import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
-import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.chaos.internal.suite.effects.JudgedHabits;
 import io.tidemark.chaos.internal.suite.effects.Judgement;
-import io.tidemark.internal.support.failures.Closing;
-import io.tidemark.internal.support.names.ProcessConsole;
+import io.tidemark.chaos.internal.suite.habits.HabitSearch.Outcome;
+import io.tidemark.chaos.internal.suite.repeat.FailureMark;
+import io.tidemark.chaos.internal.suite.repeat.Repetitions;
 import io.tidemark.chaos.internal.suite.report.EvidenceFiles;
 import io.tidemark.chaos.internal.suite.report.Observation;
 import io.tidemark.chaos.internal.suite.report.Section;
 import io.tidemark.chaos.internal.suite.report.TestFindings;
-import io.tidemark.chaos.internal.suite.habits.HabitSearch.Outcome;
+import io.tidemark.chaos.internal.time.SystemTime;
+import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.internal.support.failures.Closing;
+import io.tidemark.internal.support.names.ProcessConsole;
 import io.tidemark.settings.Habit;
-import io.tidemark.chaos.internal.killtests.TestRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -72,7 +71,10 @@ public final class HabitCheck {
         try {
             method.run();
         } catch (Exception | AssertionError e) {
-            throw e instanceof UnsupportedByBackendException || repetitions.test().isAbort(e) ? e : onFailure(e);
+            throw e instanceof UnsupportedByBackendException
+                            || repetitions.test().isAbort(e)
+                    ? e
+                    : onFailure(e);
         }
         UnsupportedByBackendException refused = refusal;
         if (refused != null) {
@@ -112,8 +114,7 @@ public final class HabitCheck {
         EvidenceFiles evidence = repetitions.evidenceOf(each.cluster());
         if (failure != null && evidenceOfFailure.isEmpty()) {
             // Before the judgement, which delivers records again.
-            evidenceOfFailure =
-                    evidence.ofFailure(repetitions.test().id(), Objects.requireNonNull(failure.getCause()));
+            evidenceOfFailure = evidence.ofFailure(repetitions.test().id(), Objects.requireNonNull(failure.getCause()));
         }
         Judgement judgement = each.habits().end();
         harms.addAll(TestFindings.publish(judgement, evidence::ofSubject, repetitions.test()::publish));

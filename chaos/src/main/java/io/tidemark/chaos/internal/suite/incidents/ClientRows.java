@@ -1,9 +1,9 @@
 package io.tidemark.chaos.internal.suite.incidents;
 
 import io.tidemark.Cluster;
-import io.tidemark.internal.content.secrets.Secrets;
-import io.tidemark.internal.audit.origins.Subjects;
 import io.tidemark.internal.audit.Target;
+import io.tidemark.internal.audit.origins.Subjects;
+import io.tidemark.internal.content.secrets.Secrets;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,17 +1,16 @@
 package io.tidemark.chaos.internal.suite.incidents;
 
-import io.tidemark.chaos.internal.time.SystemTime;
+import io.tidemark.Cluster;
+import io.tidemark.ClusterAccount;
+import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.chaos.internal.suite.repeat.CheckedTest;
 import io.tidemark.chaos.internal.suite.repeat.FailureMark;
 import io.tidemark.chaos.internal.suite.repeat.Repetitions;
-import io.tidemark.chaos.internal.engine.run.TestBody;
-import io.tidemark.Cluster;
-import io.tidemark.ClusterAccount;
+import io.tidemark.chaos.internal.suite.report.TestFindings;
+import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.support.failures.Closing;
 import io.tidemark.internal.support.names.RunProperties;
-import io.tidemark.chaos.internal.suite.report.TestFindings;
 import io.tidemark.settings.Incident;
-import io.tidemark.chaos.internal.killtests.TestRun;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.suite.incidents;
 
+import io.tidemark.chaos.internal.strikes.Hit;
 import io.tidemark.internal.audit.Audit;
 import io.tidemark.internal.audit.AuditFinding;
-import io.tidemark.chaos.internal.strikes.Hit;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.Seek;
 import io.tidemark.internal.nodes.account.When;

@@ -2,16 +2,15 @@ package io.tidemark.chaos.internal.suite.incidents;
 
 import io.tidemark.chaos.internal.suite.repeat.CheckedTest;
 import io.tidemark.chaos.internal.suite.repeat.Repetitions;
-import io.tidemark.internal.support.failures.Closing;
-import io.tidemark.internal.support.names.RunProperties;
 import io.tidemark.chaos.internal.suite.report.Cell;
 import io.tidemark.chaos.internal.suite.report.RunProgress;
 import io.tidemark.chaos.internal.suite.report.TestFindings;
 import io.tidemark.chaos.internal.suite.report.TestResult;
+import io.tidemark.internal.support.failures.Closing;
+import io.tidemark.internal.support.names.RunProperties;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -124,8 +123,8 @@ final class IncidentRun implements AutoCloseable {
         all.stream()
                 .map(Offered::test)
                 .distinct()
-                .forEachOrdered(test -> root.publish(
-                        TestFindings.LATE, new TestResult(test.name(), test.takeFindings()).line()));
+                .forEachOrdered(test ->
+                        root.publish(TestFindings.LATE, new TestResult(test.name(), test.takeFindings()).line()));
         synchronized (this) {
             root.publish(
                     RunProgress.KEY, RunProgress.ofTime(leftAtStart.minus(left)).line());

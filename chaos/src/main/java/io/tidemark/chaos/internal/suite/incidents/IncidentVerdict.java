@@ -1,16 +1,15 @@
 package io.tidemark.chaos.internal.suite.incidents;
 
-import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.chaos.internal.suite.repeat.Repetitions;
-import io.tidemark.internal.support.names.ProcessConsole;
 import io.tidemark.chaos.internal.suite.report.Cell;
 import io.tidemark.chaos.internal.suite.report.Observation;
 import io.tidemark.chaos.internal.suite.report.Section;
 import io.tidemark.chaos.internal.suite.report.TestFindings;
+import io.tidemark.chaos.internal.time.SystemTime;
+import io.tidemark.internal.support.names.ProcessConsole;
 import io.tidemark.settings.Incident;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;

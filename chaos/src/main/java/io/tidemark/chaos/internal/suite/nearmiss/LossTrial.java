@@ -1,10 +1,9 @@
 package io.tidemark.chaos.internal.suite.nearmiss;
 
-import io.tidemark.chaos.internal.suite.repeat.CheckedTest;
-import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.internal.engine.run.Interruption;
-import io.tidemark.chaos.internal.killtests.TestRun;
+import io.tidemark.chaos.internal.engine.run.TestBody;
+import io.tidemark.chaos.internal.suite.repeat.CheckedTest;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

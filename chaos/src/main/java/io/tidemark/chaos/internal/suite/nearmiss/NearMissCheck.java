@@ -1,17 +1,16 @@
 package io.tidemark.chaos.internal.suite.nearmiss;
 
-import io.tidemark.chaos.internal.time.SystemTime;
-import io.tidemark.chaos.internal.suite.repeat.CheckedTest;
-import io.tidemark.chaos.internal.suite.repeat.Repetitions;
-import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.Cluster;
 import io.tidemark.backend.Capability;
-import io.tidemark.errors.UnsupportedByBackendException;
-import io.tidemark.internal.content.secrets.Secrets;
+import io.tidemark.chaos.internal.engine.run.TestBody;
+import io.tidemark.chaos.internal.suite.repeat.CheckedTest;
+import io.tidemark.chaos.internal.suite.repeat.Repetitions;
 import io.tidemark.chaos.internal.suite.report.Observation;
 import io.tidemark.chaos.internal.suite.report.Section;
+import io.tidemark.chaos.internal.time.SystemTime;
+import io.tidemark.errors.UnsupportedByBackendException;
+import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.settings.NearMisses;
-import io.tidemark.chaos.internal.killtests.TestRun;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +48,11 @@ public final class NearMissCheck {
      * @param clusters all clusters of the test in a fixed order, none of them with {@link NearMisses#DEFAULT}
      */
     public void around(Map<Cluster, NearMisses> clusters, TestBody method) throws Throwable {
-        Optional<LossTrial> trial = repetitions.test().settings().values().apply(LossTrial.PARAMETER)
+        Optional<LossTrial> trial = repetitions
+                .test()
+                .settings()
+                .values()
+                .apply(LossTrial.PARAMETER)
                 .map(LossTrial::parse);
         if (trial.isPresent() && !clusters.isEmpty()) {
             trial.get().run(List.copyOf(clusters.keySet()), repetitions.test(), method);

@@ -50,6 +50,8 @@ public record Repetitions(CheckedTest test) {
         Optional<Throwable> thrown =
                 test.repeat(Map.of(setting, value, EvidenceFolder.SETTING, EvidenceFolder.OFF), timeout, entries);
         return new Result(
-                thrown.map(FailureMark::beginningOf), thrown.filter(test::isAbort).isPresent(), entries);
+                thrown.map(FailureMark::beginningOf),
+                thrown.filter(test::isAbort).isPresent(),
+                entries);
     }
 }

@@ -1,11 +1,11 @@
 package io.tidemark.chaos.internal.suite.report;
 
 import io.tidemark.Cluster;
-import io.tidemark.evidence.Evidence;
-import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.chaos.internal.engine.forks.BuildRun;
 import io.tidemark.chaos.internal.engine.forks.FolderLock;
 import io.tidemark.chaos.internal.engine.forks.StartOfRun;
+import io.tidemark.evidence.Evidence;
+import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.support.html.Html;
 import java.io.IOException;
 import java.nio.file.Path;

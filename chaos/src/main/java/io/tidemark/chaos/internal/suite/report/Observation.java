@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.suite.report;
 
-import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.chaos.internal.suite.effects.Judgement;
 import io.tidemark.chaos.internal.suite.effects.Judgement.Kind;
+import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.support.text.RecordText;
 import java.util.function.BiConsumer;
 

@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.suite.report;
 
 import io.tidemark.chaos.internal.engine.forks.BuildRun;
-import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.chaos.internal.engine.forks.FolderLock;
+import io.tidemark.internal.support.forks.EvidenceFolder;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.settings.Habit;
 import java.io.IOException;

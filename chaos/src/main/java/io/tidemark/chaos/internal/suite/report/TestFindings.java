@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.suite.report;
 
-import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.chaos.internal.suite.effects.Judgement;
+import io.tidemark.internal.content.secrets.Secrets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

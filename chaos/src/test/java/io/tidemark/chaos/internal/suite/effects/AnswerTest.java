@@ -1,9 +1,9 @@
 package io.tidemark.chaos.internal.suite.effects;
 
-import io.tidemark.internal.content.fields.Fields;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.tidemark.internal.content.fields.Fields;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

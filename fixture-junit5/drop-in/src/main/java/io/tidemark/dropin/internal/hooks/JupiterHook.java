@@ -1,19 +1,19 @@
 package io.tidemark.dropin.internal.hooks;
 
-import io.tidemark.junit5.internal.evidence.JupiterEvidence;
 import io.tidemark.Cluster;
 import io.tidemark.TestMistakes;
+import io.tidemark.chaos.internal.suite.MethodChecks;
+import io.tidemark.chaos.internal.suite.report.RunSettings;
 import io.tidemark.dropin.internal.fixtures.ObservedTest;
 import io.tidemark.dropin.internal.fixtures.StandIn;
 import io.tidemark.dropin.internal.fixtures.StandIns;
+import io.tidemark.internal.explain.failure.FailureEvidence;
+import io.tidemark.junit5.internal.evidence.JupiterEvidence;
+import io.tidemark.junit5.internal.extension.JupiterTest;
 import io.tidemark.junit5.internal.extension.Replays;
 import io.tidemark.junit5.internal.extension.TestChecks;
-import io.tidemark.chaos.internal.suite.report.RunSettings;
 import io.tidemark.junit5.internal.nested.ClientsLoader;
-import io.tidemark.chaos.internal.suite.MethodChecks;
 import io.tidemark.junit5.internal.nested.NestedInvocation;
-import io.tidemark.junit5.internal.extension.JupiterTest;
-import io.tidemark.internal.explain.failure.FailureEvidence;
 import io.tidemark.settings.Habit;
 import io.tidemark.settings.NearMisses;
 import java.lang.reflect.Method;

@@ -2,8 +2,8 @@ package io.tidemark.dropin.internal.hooks;
 
 import io.tidemark.dropin.internal.fixtures.StandIn;
 import io.tidemark.dropin.internal.fixtures.StandIns;
-import io.tidemark.junit5.internal.runners.UnreplayedAnnotation;
 import io.tidemark.internal.explain.failure.FailureEvidence;
+import io.tidemark.junit5.internal.runners.UnreplayedAnnotation;
 import java.util.List;
 import org.spockframework.runtime.extension.IGlobalExtension;
 import org.spockframework.runtime.extension.IMethodInvocation;
