@@ -22,12 +22,12 @@ jobs:
     env:
       MAVEN_ARGS: --batch-mode
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
       - run: mvn -q -Pdemo
       - run: mvn -T2 verify
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reports-${{ matrix.os }}
           path: |
@@ -39,15 +39,15 @@ jobs:
     runs-on: ubuntu-latest
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
       # As root, the gate installs what it needs.
       - run: |
           sudo git config --system --add safe.directory "$PWD"
           sudo --set-home env "PATH=$PATH" "JAVA_HOME_25=$JAVA_HOME" CI=true .ci/run
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: reports-gate
           path: |

@@ -21,18 +21,18 @@ jobs:
       name: github-pages
       url: ${{ steps.pages.outputs.page_url }}
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/tools
       - id: site
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: .ci/publish-pages "$GITHUB_REF_NAME" "$SITE"
         env:
           SITE: ${{ steps.site.outputs.base_url }}
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/pages
       - id: pages
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5
       - name: Check the version that is served
         run: .ci/pages-served "$GITHUB_REF_NAME" "$SITE"
         env:

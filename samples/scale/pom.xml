@@ -16,7 +16,7 @@
     <bench.pairs>3</bench.pairs>
     <module.name>io.tidemark.scale</module.name>
     <!-- Of 4.0.0 to 4.1.1, three embedded nodes did not come up: their controllers died when they told of themselves. -->
-    <spring.kafka.version>3.3.10</spring.kafka.version>
+    <spring.kafka.version>3.3.16</spring.kafka.version>
     <!-- What that version of Spring's stands on. -->
     <kafka.clients.version>3.8.1</kafka.clients.version>
     <junit.version>5.14.5</junit.version>

@@ -4,11 +4,11 @@ description: Installs the JDK, Maven and Node.js that the build and its checks n
 runs:
   using: composite
   steps:
-    - uses: actions/setup-java@v5
+    - uses: actions/setup-java@v6
       with:
         distribution: temurin
         java-version: 25
-    - uses: actions/setup-node@v5
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
     - shell: bash

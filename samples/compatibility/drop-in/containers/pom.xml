@@ -47,7 +47,7 @@
     <dependency>
       <groupId>io.strimzi</groupId>
       <artifactId>strimzi-test-container</artifactId>
-      <version>0.117.0</version>
+      <version>0.118.0</version>
       <scope>test</scope>
       <!-- Testcontainers needs a newer one. -->
       <exclusions>

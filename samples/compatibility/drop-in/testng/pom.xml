@@ -11,7 +11,7 @@
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <spring.kafka.version>3.3.16</spring.kafka.version>
-    <strimzi.version>0.117.0</strimzi.version>
+    <strimzi.version>0.118.0</strimzi.version>
     <!-- Shows that the drop-in works under the provider of Surefire 3.5 for TestNG. -->
     <surefire.version>3.5.4</surefire.version>
   </properties>

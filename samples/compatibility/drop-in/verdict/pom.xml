@@ -11,8 +11,8 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- With JUnit 6 and Testcontainers 2. -->
-    <boot.version>4.2.0</boot.version>
-    <surefire.version>3.5.4</surefire.version>
+    <boot.version>4.2.1</boot.version>
+    <surefire.version>3.7.0</surefire.version>
     <kafka.group>org.springframework.boot</kafka.group>
     <kafka.artifact>spring-boot-starter-kafka</kafka.artifact>
     <containers.prefix>testcontainers-</containers.prefix>
@@ -102,11 +102,11 @@
     <plugins>
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.14.0</version>
+        <version>3.16.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-resources-plugin</artifactId>
-        <version>3.3.1</version>
+        <version>3.5.0</version>
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
