@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Sends requests to the REST API of a worker, each on a socket of its own. Of the JDK's clients, one cannot send PATCH,
- * and the threads of the other cannot be ended before Java 21.
+ * and the other starts threads.
  */
 final class Rest {
     private static final Pattern HEAD = Pattern.compile("HTTP/1\\.[01] (\\d{3}).*?\r\n\r\n", Pattern.DOTALL);
