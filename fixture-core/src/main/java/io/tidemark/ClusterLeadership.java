@@ -121,7 +121,7 @@ public final class ClusterLeadership {
                 .toList();
         List<Ballot> ballots = new ArrayList<>();
         for (PartitionState state : cluster.view().partitions()) {
-            int preferred = state.replicas().get(0).brokerId();
+            int preferred = state.replicas().getFirst().brokerId();
             if (state.isr().contains(preferred) && reachable.contains(preferred)) {
                 ballots.add(new Ballot(state, List.of(preferred), 0));
             }

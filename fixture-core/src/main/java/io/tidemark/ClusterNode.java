@@ -196,7 +196,7 @@ public final class ClusterNode {
 
     /** Returns the log directory of the node, which contains a folder for each of its replicas; of several, the first. */
     public Path logDirectory() {
-        return logDirectories().get(0);
+        return logDirectories().getFirst();
     }
 
     /** Returns the log directories of the node: one for each entry of the config {@code log.dirs}, in that order. */

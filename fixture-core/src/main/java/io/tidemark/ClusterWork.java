@@ -81,7 +81,7 @@ public final class ClusterWork {
 
     private static TestScope testScope(Cluster cluster) {
         List<RunningTests.Test> tests = RunningTests.of(cluster).candidates();
-        return new TestScope(tests.size() == 1 ? OptionalLong.of(tests.get(0).startNanos) : OptionalLong.empty());
+        return new TestScope(tests.size() == 1 ? OptionalLong.of(tests.getFirst().startNanos) : OptionalLong.empty());
     }
 
     /** Returns what keeps a cluster from being quiet. */

@@ -174,7 +174,7 @@ public final class FaultTargets {
         if (selected.isEmpty()) {
             return lack + "No such partition exists";
         }
-        PartitionState example = selected.get(0);
+        PartitionState example = selected.getFirst();
         return lack
                 + (example.followers().isEmpty()
                         ? example.name() + " has no follower: give its topic more replicas"

@@ -334,7 +334,7 @@ public final class GroupHandle {
             return assigned.containsAll(
                     partitions.stream().map(PartitionHandle::toString).toList());
         }
-        List<String> readers = streams().readersOf(partitions.get(0).topic());
+        List<String> readers = streams().readersOf(partitions.getFirst().topic());
         return !readers.isEmpty()
                 && partitions.stream().allMatch(partition -> readers.stream()
                         .allMatch(id -> assigned.contains(id + "_" + partition.partition())));

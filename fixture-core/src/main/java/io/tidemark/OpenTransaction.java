@@ -52,7 +52,7 @@ public final class OpenTransaction {
     }
 
     static OpenTransaction resume(Cluster cluster, TransactionSnapshot found) {
-        String name = found.partitions().get(0);
+        String name = found.partitions().getFirst();
         int dash = name.lastIndexOf('-');
         PartitionHandle partition =
                 cluster.partition(name.substring(0, dash), Integer.parseInt(name.substring(dash + 1)));

@@ -325,7 +325,7 @@ public final class PartitionHandle {
     @Nullable
     PartitionState settledState() {
         List<PartitionState> state = Selection.partition(topic, partition).in(settle());
-        return state.isEmpty() ? null : state.get(0);
+        return state.isEmpty() ? null : state.getFirst();
     }
 
     PartitionInspection inspection() {

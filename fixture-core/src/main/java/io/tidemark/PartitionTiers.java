@@ -83,7 +83,7 @@ public final class PartitionTiers {
                     .reduce(0L, Math::max);
             new TierInspection(nodes.broker(state.partition().leader().orElseThrow()), partition.topicPartition())
                     .move(end, 0);
-            return inSync(state).allMatch(tiers -> tiers.localBaseOffsets().get(0) > offset);
+            return inSync(state).allMatch(tiers -> tiers.localBaseOffsets().getFirst() > offset);
         });
     }
 

@@ -165,7 +165,7 @@ public final class TestMistakes implements Supplier<Consumer<Mistake>> {
         AssertionError failure = new AssertionError(
                 byLine.keySet().stream()
                         .collect(Collectors.joining("\n  ", "The test has not shown what it claims to show:\n  ", "")),
-                causes.isEmpty() ? null : causes.get(0));
+                causes.isEmpty() ? null : causes.getFirst());
         causes.stream().skip(1).forEach(failure::addSuppressed);
         return failure;
     }

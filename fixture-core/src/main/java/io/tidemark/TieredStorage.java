@@ -94,7 +94,7 @@ public final class TieredStorage implements FaultyService<TieredStorage.Faults> 
         var result = nodes.callController(
                         new CreateTopicsRequest().setTopics(List.of(topic)), CreateTopicsResponse.class, task)
                 .topics()
-                .get(0);
+                .getFirst();
         ErrorCode error = ErrorCode.forCode(result.errorCode());
         if (error != ErrorCode.NONE && error != ErrorCode.TOPIC_ALREADY_EXISTS) {
             throw new ClusterException("Could not " + task + ": " + error + ": " + result.errorMessage());

@@ -54,7 +54,7 @@ public final class TransactionHandle {
         cluster.settling().awaitTransaction(transactionalId);
         TransactionRequests.Answer<DescribeTransactionsResponse> answer = requests.describe(transactionalId);
         DescribeTransactionsResponse.TransactionState described =
-                answer.response().transactionStates().get(0);
+                answer.response().transactionStates().getFirst();
         if (described.errorCode() == ErrorCode.TRANSACTIONAL_ID_NOT_FOUND.code()) {
             throw new IllegalStateException("The coordinator does not know transactional id [" + transactionalId
                     + "]: no producer has initialized it, or it has expired. "

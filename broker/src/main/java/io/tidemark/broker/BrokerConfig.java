@@ -134,7 +134,7 @@ public record BrokerConfig(
                 listeners.security(),
                 voters,
                 logDirs,
-                metadataLogDir == null ? logDirs.get(0) : folder(BrokerConfigs.METADATA_LOG_DIR, metadataLogDir),
+                metadataLogDir == null ? logDirs.getFirst() : folder(BrokerConfigs.METADATA_LOG_DIR, metadataLogDir),
                 values.stringOrNull(BrokerConfigs.CLUSTER_ID),
                 values.stringOrNull(BrokerConfigs.BROKER_RACK),
                 unknown,

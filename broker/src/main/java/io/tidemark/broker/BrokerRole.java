@@ -164,7 +164,7 @@ final class BrokerRole {
 
     /** Returns the broker epoch of the last run if it shut down every log directory cleanly, else -1. */
     private static long previousBrokerEpoch(List<LogDirectory> directories) {
-        long epoch = directories.get(0).previousBrokerEpoch();
+        long epoch = directories.getFirst().previousBrokerEpoch();
         for (LogDirectory directory : directories) {
             if (!directory.wasCleanlyShutDown() || directory.previousBrokerEpoch() != epoch) {
                 return -1;

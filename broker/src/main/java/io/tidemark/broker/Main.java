@@ -76,8 +76,8 @@ public final class Main {
     }
 
     private int run(List<String> arguments) throws IOException, ExecutionException, InterruptedException {
-        if (arguments.size() == 1 && !arguments.get(0).startsWith("--")) {
-            return runNode(Path.of(arguments.get(0)));
+        if (arguments.size() == 1 && !arguments.getFirst().startsWith("--")) {
+            return runNode(Path.of(arguments.getFirst()));
         }
         if (!arguments.isEmpty() && arguments.size() % 2 == 0) {
             List<String> features = new ArrayList<>();

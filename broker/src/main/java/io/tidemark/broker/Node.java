@@ -144,7 +144,7 @@ final class Node {
             }
             if (clusterId == null
                     && config.isController()
-                    && config.voters().get(0).nodeId() >= 0) {
+                    && config.voters().getFirst().nodeId() >= 0) {
                 throw new InvalidConfigException("Config " + BrokerConfigs.CLUSTER_ID + " is missing; a cluster"
                         + " with several controllers needs it. Set the same 22 characters of base64 on every node");
             }
@@ -241,7 +241,7 @@ final class Node {
         if (!config.isController() || config.voters().size() != 1) {
             return false;
         }
-        BrokerConfig.Voter voter = config.voters().get(0);
+        BrokerConfig.Voter voter = config.voters().getFirst();
         return voter.nodeId() == config.nodeId()
                 || endpoints(true).stream()
                         .anyMatch(own -> own.host().equals(voter.host()) && own.port() == voter.port());
@@ -332,7 +332,7 @@ final class Node {
             controllerRouter.call(
                     request,
                     NodeGuards.IN_PROCESS,
-                    config.controllerListenerNames().get(0),
+                    config.controllerListenerNames().getFirst(),
                     done);
         }
     }

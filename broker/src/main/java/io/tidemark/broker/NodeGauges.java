@@ -97,7 +97,7 @@ final class NodeGauges {
             for (PartitionRegistration partition : topic.partitions().values()) {
                 partitions++;
                 offline += partition.hasLeader() ? 0 : 1;
-                notPreferred += partition.leader() == partition.replicas().get(0) ? 0 : 1;
+                notPreferred += partition.leader() == partition.replicas().getFirst() ? 0 : 1;
             }
         }
         ClusterImage cluster = image.cluster();

@@ -19,7 +19,7 @@ record NodePeers(BrokerConfig config, NodeHost host, Clock clock, RandomGenerato
     }
 
     Peers controllers() {
-        return on(config.controllerListenerNames().get(0), SecurityConfigs.SASL_MECHANISM_CONTROLLER_PROTOCOL);
+        return on(config.controllerListenerNames().getFirst(), SecurityConfigs.SASL_MECHANISM_CONTROLLER_PROTOCOL);
     }
 
     private Peers on(String listener, String mechanismConfig) {

@@ -48,6 +48,6 @@ final class TieringSetup {
         return new DiskRemoteStore(
                 context.disk(),
                 context.environment().remoteDisk(nodeId),
-                context.config().logDirs().get(0).toAbsolutePath().resolveSibling(folder));
+                context.config().logDirs().getFirst().toAbsolutePath().resolveSibling(folder));
     }
 }

@@ -118,7 +118,7 @@ public final class ChaosGroup {
         if (clientIds.isEmpty()) {
             return heartbeat.answer(ErrorCode.FENCED_MEMBER_EPOCH);
         }
-        String fenced = clientIds.get(0);
+        String fenced = clientIds.getFirst();
         boolean isShared = clientIds.lastIndexOf(fenced) > 0;
         RequestFault fault = heartbeat.fromClient(fenced).answer(ErrorCode.FENCED_MEMBER_EPOCH);
         clientIds.stream()

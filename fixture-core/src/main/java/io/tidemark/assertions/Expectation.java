@@ -183,7 +183,7 @@ record Expectation<S>(
     }
 
     private static String noReplica(PartitionState state, List<Integer> brokerIds) {
-        return (brokerIds.size() == 1 ? "broker " + brokerIds.get(0) + " holds" : "brokers " + brokerIds + " hold")
+        return (brokerIds.size() == 1 ? "broker " + brokerIds.getFirst() + " holds" : "brokers " + brokerIds + " hold")
                 + " no replica of " + state.name() + ", the brokers " + state.replicaIds() + " do";
     }
 }

@@ -47,7 +47,7 @@ final class LogComparison {
                 comparison.compare(part, fromOffset, endOffset);
             }
             fromOffset = endOffset;
-        } while (fromOffset < Long.MAX_VALUE && (all.isEmpty() || !all.get(0).hasOtherRecords));
+        } while (fromOffset < Long.MAX_VALUE && (all.isEmpty() || !all.getFirst().hasOtherRecords));
         return all.stream()
                 .flatMap(comparison -> comparison.difference().stream())
                 .findFirst();

@@ -168,7 +168,7 @@ public final class PartitionAssert extends WaitingAssert<PartitionAssert, Partit
                         actual,
                         "partition",
                         () -> actual.snapshotIfPresent().map(state -> new Partitions(List.of(state))),
-                        one -> one.all().get(0)));
+                        one -> one.all().getFirst()));
     }
 
     /** Verifies that the partition has no leader, for example because all its replicas are down. */

@@ -79,7 +79,7 @@ public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaS
             if (offsets.equals(expected)) {
                 return new Met();
             }
-            boolean past = !offsets.isEmpty() && !expected.isEmpty() && offsets.get(0) > expected.get(0);
+            boolean past = !offsets.isEmpty() && !expected.isEmpty() && offsets.getFirst() > expected.getFirst();
             return past && !seen.partition().uncleanElection()
                     ? new Never(offsets.toString(), "a deleted segment does not come back")
                     : new NotYet(offsets.toString());

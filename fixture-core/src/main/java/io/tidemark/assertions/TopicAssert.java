@@ -624,7 +624,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
                 actual.cluster(),
                 look,
                 Absence.ofTopic(actual.cluster(), actual.name()),
-                seen -> Subject.deletedSince(actual.cluster(), seen.partitions().get(0)),
+                seen -> Subject.deletedSince(actual.cluster(), seen.partitions().getFirst()),
                 actual.name());
     }
 

@@ -152,7 +152,7 @@ final class ValueComparison {
                 + (missing.count() == 0 || unexpected.count() == 0
                         ? ""
                         : Difference.inside(
-                                missing.first().get(0), unexpected.first().get(0)));
+                                missing.first().getFirst(), unexpected.first().getFirst()));
     }
 
     private boolean isShort() {

@@ -30,7 +30,7 @@ public record RequestAnswer(int nodeId, ApiKey api, int version, ApiMessage mess
      */
     public ErrorCode error() {
         List<ErrorCode> errors = errors();
-        return errors.isEmpty() ? ErrorCode.NONE : errors.get(0);
+        return errors.isEmpty() ? ErrorCode.NONE : errors.getFirst();
     }
 
     /** Returns all errors in the answer, in order; empty if there is none. */

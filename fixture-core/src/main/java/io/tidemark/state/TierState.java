@@ -39,7 +39,7 @@ public record TierState(PartitionState partition, SortedMap<Integer, TierSnapsho
     public List<Integer> localOn(long offset) {
         return replicas.entrySet().stream()
                 .filter(replica -> offset >= replica.getValue().logStartOffset()
-                        && offset >= replica.getValue().localBaseOffsets().get(0)
+                        && offset >= replica.getValue().localBaseOffsets().getFirst()
                         && offset < partition.logEndOffset(replica.getKey()).orElse(0))
                 .map(Map.Entry::getKey)
                 .toList();
@@ -51,7 +51,7 @@ public record TierState(PartitionState partition, SortedMap<Integer, TierSnapsho
         replicas.forEach((id, tiers) -> text.append(
                 "\n  " + partition.name() + " on broker " + id + ": starts at " + tiers.logStartOffset() + ", "
                         + (tiers.isReady() ? "copied below " + tiers.copiedEndOffset() : "remote metadata not read yet")
-                        + ", local from " + tiers.localBaseOffsets().get(0)
+                        + ", local from " + tiers.localBaseOffsets().getFirst()
                         + (tiers.problem().isEmpty() ? "" : "; " + tiers.problem())));
         return text.toString();
     }

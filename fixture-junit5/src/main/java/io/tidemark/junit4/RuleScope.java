@@ -83,7 +83,7 @@ final class RuleScope implements InjectionScope {
     /** JUnit reports the parts of a multiple failure, and drops what is added to the whole. */
     private static Throwable reportedOf(Throwable failure) {
         return failure instanceof MultipleFailureException several
-                ? several.getFailures().get(0)
+                ? several.getFailures().getFirst()
                 : failure;
     }
 

@@ -35,7 +35,7 @@ final class Assignments {
                             + topic.numPartitions() + "]");
         }
         SortedMap<Integer, List<Integer>> byPartition = new TreeMap<>();
-        int expectedSize = topic.assignments().get(0).brokerIds().size();
+        int expectedSize = topic.assignments().getFirst().brokerIds().size();
         for (CreatableReplicaAssignment assignment : topic.assignments()) {
             requireValid(assignment.partitionIndex(), assignment.brokerIds(), expectedSize, cluster);
             if (byPartition.put(assignment.partitionIndex(), assignment.brokerIds()) != null) {
@@ -91,7 +91,7 @@ final class Assignments {
     /** Returns the broker's only directory, or unassigned if the broker has several to choose from. */
     static Uuid directory(@Nullable BrokerRegistration broker) {
         return broker != null && broker.logDirectories().size() == 1
-                ? broker.logDirectories().get(0)
+                ? broker.logDirectories().getFirst()
                 : PartitionRegistration.UNASSIGNED_DIRECTORY;
     }
 }

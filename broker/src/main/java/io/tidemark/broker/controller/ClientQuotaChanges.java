@@ -98,12 +98,12 @@ final class ClientQuotaChanges {
             return;
         }
         QuotaKey key = QuotaKey.of(change.key());
-        boolean isOfAddress = entity.get(0).entityType().equals(AddressQuotas.IP);
+        boolean isOfAddress = entity.getFirst().entityType().equals(AddressQuotas.IP);
         if (key == null || isOfAddress != (key == QuotaKey.CONNECTION_CREATION_RATE)) {
             throw new Rejection(
                     ErrorCode.INVALID_REQUEST,
                     "There is no quota [" + change.key() + "] for "
-                            + entity.get(0).entityType() + "; expected "
+                            + entity.getFirst().entityType() + "; expected "
                             + (isOfAddress
                                     ? QuotaKey.CONNECTION_CREATION_RATE.text()
                                     : QuotaKey.PRODUCER_BYTE_RATE.text() + ", " + QuotaKey.CONSUMER_BYTE_RATE.text()

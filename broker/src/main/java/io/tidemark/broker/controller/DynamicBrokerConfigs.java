@@ -202,7 +202,7 @@ final class DynamicBrokerConfigs {
         SortedSet<String> names = new TreeSet<>();
         for (ConfigKey key : TopicConfigs.DEFINITION.keys()) {
             if (!key.synonyms().isEmpty()) {
-                names.add(key.synonyms().get(0).name());
+                names.add(key.synonyms().getFirst().name());
             }
         }
         DYNAMIC_ONLY.keys().forEach(key -> names.add(key.name()));

@@ -202,9 +202,9 @@ public final class EffectiveConfigs {
             synonyms.add(new ConfigEntry.Synonym(key.name(), override, Source.TOPIC));
         }
         if (!key.synonyms().isEmpty()) {
-            addSynonyms(key.synonyms().get(0).name(), layers, synonyms);
+            addSynonyms(key.synonyms().getFirst().name(), layers, synonyms);
         }
-        Source source = synonyms.isEmpty() ? Source.DEFAULT : synonyms.get(0).source();
+        Source source = synonyms.isEmpty() ? Source.DEFAULT : synonyms.getFirst().source();
         String set = shown(key, setText(key, overrides, layers));
         return new ConfigEntry(key, set == null ? key.defaultText() : set, source, false, synonyms);
     }
@@ -262,15 +262,15 @@ public final class EffectiveConfigs {
             List<ConfigEntry.Synonym> synonyms = new ArrayList<>();
             addSynonyms(key.name(), layers, synonyms);
             boolean set = !synonyms.isEmpty();
-            if (!release.broker().isListed(key) && (!set || synonyms.get(0).source() == Source.DEFAULT)) {
+            if (!release.broker().isListed(key) && (!set || synonyms.getFirst().source() == Source.DEFAULT)) {
                 continue;
             }
-            String text = set ? synonyms.get(0).value() : null;
+            String text = set ? synonyms.getFirst().value() : null;
             entries.add(new ConfigEntry(
                     key,
                     // Kafka describes internal configs, and all synonyms, as they were typed.
                     release.broker().isListed(key) ? shown(key, text) : text,
-                    set ? synonyms.get(0).source() : Source.DEFAULT,
+                    set ? synonyms.getFirst().source() : Source.DEFAULT,
                     !dynamicConfigs.isWritable(key.name()),
                     synonyms));
         }
@@ -305,7 +305,7 @@ public final class EffectiveConfigs {
     private void addWeaker(String name, List<ConfigEntry.Synonym> synonyms) {
         for (ConfigKey ofTopic : release.topic().keys()) {
             List<ConfigKey.Synonym> names = ofTopic.synonyms();
-            if (!names.isEmpty() && names.get(0).name().equals(name)) {
+            if (!names.isEmpty() && names.getFirst().name().equals(name)) {
                 names.subList(1, names.size()).forEach(weaker -> addDefault(weaker.name(), synonyms));
             }
         }
@@ -333,8 +333,8 @@ public final class EffectiveConfigs {
             }
             entries.add(new ConfigEntry(
                     dynamicConfigs.key(name),
-                    synonyms.get(0).value(),
-                    synonyms.get(0).source(),
+                    synonyms.getFirst().value(),
+                    synonyms.getFirst().source(),
                     !dynamicConfigs.contains(name),
                     synonyms));
         });
@@ -367,7 +367,7 @@ public final class EffectiveConfigs {
                 synonyms.add(new ConfigEntry.Synonym(brokerName, defaultText, Source.DEFAULT));
             }
             ConfigEntry.Synonym first =
-                    synonyms.isEmpty() ? new ConfigEntry.Synonym(key.name(), null, Source.DEFAULT) : synonyms.get(0);
+                    synonyms.isEmpty() ? new ConfigEntry.Synonym(key.name(), null, Source.DEFAULT) : synonyms.getFirst();
             boolean isSet = release.group().has(key.name()) ? first.source() != Source.DEFAULT : text != null;
             if (isSet || release.group().isListed(key)) {
                 entries.add(new ConfigEntry(key, shown(key, first.value()), first.source(), false, synonyms));

@@ -58,7 +58,7 @@ final class LeaderBalancer {
                 }
                 PartitionRegistration registration = topic.partition(partition);
                 if (registration != null
-                        && registration.leader() != registration.replicas().get(0)) {
+                        && registration.leader() != registration.replicas().getFirst()) {
                     elections.electPreferred(topic.name(), partition, image, records);
                 }
             }

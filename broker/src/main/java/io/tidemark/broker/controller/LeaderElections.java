@@ -108,7 +108,7 @@ final class LeaderElections {
             PartitionRegistration partition,
             Election election,
             MetadataImage image) {
-        int preferred = partition.replicas().get(0);
+        int preferred = partition.replicas().getFirst();
         boolean isPreferred = election == Election.PREFERRED;
         if (isPreferred ? partition.leader() == preferred : partition.hasLeader()) {
             throw new Rejection(

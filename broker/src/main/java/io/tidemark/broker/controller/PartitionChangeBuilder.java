@@ -156,7 +156,7 @@ final class PartitionChangeBuilder {
     }
 
     private int elect() {
-        int preferred = assignment.replicas().get(0);
+        int preferred = assignment.replicas().getFirst();
         if (election == Election.PREFERRED && mayLeadCleanly(preferred)) {
             return install(preferred, false);
         }
@@ -169,7 +169,7 @@ final class PartitionChangeBuilder {
             }
         }
         if (lastLeaderMayReturn()) {
-            return install(lastKnownElr.get(0), true);
+            return install(lastKnownElr.getFirst(), true);
         }
         if (election == Election.UNCLEAN) {
             for (int replica : assignment.replicas()) {
@@ -191,8 +191,8 @@ final class PartitionChangeBuilder {
                 && isr.isEmpty()
                 && elr.isEmpty()
                 && lastKnownElr.size() == 1
-                && assignment.replicas().contains(lastKnownElr.get(0))
-                && canLead.test(lastKnownElr.get(0));
+                && assignment.replicas().contains(lastKnownElr.getFirst())
+                && canLead.test(lastKnownElr.getFirst());
     }
 
     /** Makes a replica the leader. If it was not in the ISR, it becomes the only member. */

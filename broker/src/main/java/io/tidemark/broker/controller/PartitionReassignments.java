@@ -140,7 +140,7 @@ final class PartitionReassignments {
         if (isUncleanAllowed) {
             builder.election(Election.UNCLEAN);
         }
-        return builder.isr(isr.isEmpty() ? List.of(original.get(0)) : isr)
+        return builder.isr(isr.isEmpty() ? List.of(original.getFirst()) : isr)
                 .assignment(new Reassignment(original, List.of(), List.of()))
                 .build();
     }

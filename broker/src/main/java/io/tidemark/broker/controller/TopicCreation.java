@@ -155,7 +155,7 @@ final class TopicCreation {
                 .setName(topic.name())
                 .setTopicId(topicId)
                 .setNumPartitions(assignments.size())
-                .setReplicationFactor((short) assignments.get(0).size())
+                .setReplicationFactor((short) assignments.getFirst().size())
                 .setConfigs(describe(overrides, image));
         return new Creation(result, records, assignments.size());
     }
@@ -218,7 +218,7 @@ final class TopicCreation {
                 .setIsr(isr)
                 .setRemovingReplicas(new ArrayList<>())
                 .setAddingReplicas(new ArrayList<>())
-                .setLeader(isr.get(0))
+                .setLeader(isr.getFirst())
                 .setLeaderRecoveryState(PartitionRegistration.RECOVERED)
                 .setLeaderEpoch(0)
                 .setPartitionEpoch(0);

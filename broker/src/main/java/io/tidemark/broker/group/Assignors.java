@@ -33,7 +33,7 @@ public record Assignors(List<PartitionAssignor> consumer, PartitionAssignor shar
             consumer.add(named(name, custom));
         }
         return new Assignors(
-                consumer, named(values.listValue(PluginConfigs.SHARE_ASSIGNORS).get(0), custom));
+                consumer, named(values.listValue(PluginConfigs.SHARE_ASSIGNORS).getFirst(), custom));
     }
 
     private static PartitionAssignor named(String name, Map<String, PartitionAssignor> custom) {

@@ -125,7 +125,7 @@ public final class LogCleaning {
         SegmentReplacement replacement = new SegmentReplacement(
                 group,
                 LogSegment.createCleaned(
-                        environment.disk(), directory, group.get(0).baseOffset(), config, last.createdMs()));
+                        environment.disk(), directory, group.getFirst().baseOffset(), config, last.createdMs()));
         open = replacement;
         return replacement;
     }

@@ -191,7 +191,7 @@ public final class PartitionLog {
                 return AppendResult.ofDuplicate(repeated, logStartOffset);
             }
         }
-        ByteBuf recompressed = terms.origin() == AppendOrigin.CLIENT ? validator.recompress(valid.get(0)) : null;
+        ByteBuf recompressed = terms.origin() == AppendOrigin.CLIENT ? validator.recompress(valid.getFirst()) : null;
         return recompressed == null
                 ? appendStamped(batches, valid, leaderEpoch, nowMs)
                 : appendStamped(recompressed, List.of(new RecordBatch(recompressed, 0)), leaderEpoch, nowMs);
@@ -250,7 +250,7 @@ public final class PartitionLog {
                 truncateFullyAndStartAt(logEndOffset);
             }
             compaction.end();
-            segments.restartAt(directory, taken.batches().get(0).baseOffset(), config, nowMs);
+            segments.restartAt(directory, taken.batches().getFirst().baseOffset(), config, nowMs);
         }
         return append(batches, taken.sizeInBytes(), taken.batches(), RecordBatch.NO_TIMESTAMP, nowMs);
     }
@@ -262,7 +262,7 @@ public final class PartitionLog {
                     logEndOffset, logEndOffset - 1, appendTimeMs, logStartOffset, RecordBatch.NO_TIMESTAMP, 0, false);
         }
         createFiles();
-        long firstOffset = batches.get(0).baseOffset();
+        long firstOffset = batches.getFirst().baseOffset();
         long lastOffset = batches.getLast().lastOffset();
         long maxTimestamp = RecordBatch.NO_TIMESTAMP;
         for (RecordBatch batch : batches) {

@@ -53,6 +53,6 @@ record ReplicatedBatches(List<RecordBatch> batches, int sizeInBytes) {
     }
 
     boolean startsBelow(long offset) {
-        return !batches.isEmpty() && batches.get(0).baseOffset() < offset;
+        return !batches.isEmpty() && batches.getFirst().baseOffset() < offset;
     }
 }

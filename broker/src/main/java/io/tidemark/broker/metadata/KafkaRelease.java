@@ -92,10 +92,10 @@ public final class KafkaRelease {
     private static SortedMap<String, Integer> column(String table, String release) {
         List<List<String>> rows =
                 table.lines().map(line -> List.of(line.split(" +", -1))).toList();
-        int column = rows.get(0).indexOf(release);
+        int column = rows.getFirst().indexOf(release);
         SortedMap<String, Integer> values = new TreeMap<>();
         for (List<String> row : rows.subList(1, rows.size())) {
-            values.put(row.get(0), row.get(column).equals("-") ? ABSENT : Integer.parseInt(row.get(column)));
+            values.put(row.getFirst(), row.get(column).equals("-") ? ABSENT : Integer.parseInt(row.get(column)));
         }
         return values;
     }

@@ -142,15 +142,15 @@ final class MetadataFetches {
         if (request.topics().size() != 1) {
             return null;
         }
-        FetchRequest.FetchTopic topic = request.topics().get(0);
+        FetchRequest.FetchTopic topic = request.topics().getFirst();
         // As in Kafka, this refuses the versions without topic ids, although controllers advertise them.
         boolean isMetadata = topic.topicId().equals(Uuid.METADATA_TOPIC_ID);
         if (!isMetadata
                 || topic.partitions().size() != 1
-                || topic.partitions().get(0).partition() != 0) {
+                || topic.partitions().getFirst().partition() != 0) {
             return null;
         }
-        return topic.partitions().get(0);
+        return topic.partitions().getFirst();
     }
 
     private Asked asked(FetchRequest request, FetchPartition partition, short version) {
@@ -286,6 +286,6 @@ final class MetadataFetches {
     }
 
     private static FetchResponse.PartitionData partition(FetchResponse response) {
-        return response.responses().get(0).partitions().get(0);
+        return response.responses().getFirst().partitions().getFirst();
     }
 }

@@ -56,7 +56,7 @@ final class QuorumAddresses {
     void learn(VoterSet voterSet) {
         for (Voter voter : voterSet.voters()) {
             if (!voter.endpoints().isEmpty()) {
-                Endpoint first = voter.endpoints().get(0);
+                Endpoint first = voter.endpoints().getFirst();
                 learn(new QuorumVoter(voter.nodeId(), first.host(), first.port()));
             }
         }

@@ -261,7 +261,7 @@ public final class QuorumController implements MetadataSource {
         ControllerRegistration registered =
                 nodeId == self.id() ? self : image().cluster().controllers().get(nodeId);
         if (registered != null && !registered.endpoints().isEmpty()) {
-            return registered.endpoints().get(0);
+            return registered.endpoints().getFirst();
         }
         QuorumVoter known = addresses.find(nodeId);
         return known == null

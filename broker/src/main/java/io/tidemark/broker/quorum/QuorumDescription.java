@@ -55,9 +55,9 @@ final class QuorumDescription {
 
     private static boolean isOfMetadata(DescribeQuorumRequest request) {
         return request.topics().size() == 1
-                && request.topics().get(0).topicName().equals(InternalTopics.CLUSTER_METADATA)
-                && request.topics().get(0).partitions().size() == 1
-                && request.topics().get(0).partitions().get(0).partitionIndex() == 0;
+                && request.topics().getFirst().topicName().equals(InternalTopics.CLUSTER_METADATA)
+                && request.topics().getFirst().partitions().size() == 1
+                && request.topics().getFirst().partitions().getFirst().partitionIndex() == 0;
     }
 
     /** Adds the endpoints of each voter, from its registration if there is one, else from the voter set. */

@@ -236,10 +236,10 @@ final class QuorumFetcher {
 
     private static FetchResponse.@Nullable PartitionData partition(FetchResponse response) {
         if (response.responses().size() != 1
-                || response.responses().get(0).partitions().size() != 1) {
+                || response.responses().getFirst().partitions().size() != 1) {
             return null;
         }
-        return response.responses().get(0).partitions().get(0);
+        return response.responses().getFirst().partitions().getFirst();
     }
 
     private void take(QuorumVoter leader, FetchResponse.PartitionData partition) {

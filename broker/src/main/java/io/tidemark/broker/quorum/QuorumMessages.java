@@ -103,7 +103,7 @@ final class QuorumMessages {
     /** Returns the voter's reply, or null if the response has none for the metadata partition. */
     static @Nullable RaftReply reply(ApiMessage response) {
         if (response instanceof VoteResponse vote && isOne(vote.topics().size())) {
-            for (VoteResponse.PartitionData partition : vote.topics().get(0).partitions()) {
+            for (VoteResponse.PartitionData partition : vote.topics().getFirst().partitions()) {
                 return reply(
                         partition.errorCode(), partition.leaderId(), partition.leaderEpoch(), partition.voteGranted());
             }
@@ -111,13 +111,13 @@ final class QuorumMessages {
         if (response instanceof BeginQuorumEpochResponse begin
                 && isOne(begin.topics().size())) {
             for (BeginQuorumEpochResponse.PartitionData partition :
-                    begin.topics().get(0).partitions()) {
+                    begin.topics().getFirst().partitions()) {
                 return reply(partition.errorCode(), partition.leaderId(), partition.leaderEpoch(), false);
             }
         }
         if (response instanceof EndQuorumEpochResponse end && isOne(end.topics().size())) {
             for (EndQuorumEpochResponse.PartitionData partition :
-                    end.topics().get(0).partitions()) {
+                    end.topics().getFirst().partitions()) {
                 return reply(partition.errorCode(), partition.leaderId(), partition.leaderEpoch(), false);
             }
         }
@@ -135,12 +135,12 @@ final class QuorumMessages {
     /** Returns the vote request, or null if the message is not about the metadata partition alone. */
     static RaftRequest.@Nullable Vote vote(VoteRequest message) {
         if (message.topics().size() != 1
-                || !message.topics().get(0).topicName().equals(InternalTopics.CLUSTER_METADATA)
-                || message.topics().get(0).partitions().size() != 1) {
+                || !message.topics().getFirst().topicName().equals(InternalTopics.CLUSTER_METADATA)
+                || message.topics().getFirst().partitions().size() != 1) {
             return null;
         }
         VoteRequest.PartitionData partition =
-                message.topics().get(0).partitions().get(0);
+                message.topics().getFirst().partitions().getFirst();
         return partition.partitionIndex() != 0
                 ? null
                 : new RaftRequest.Vote(
@@ -153,12 +153,12 @@ final class QuorumMessages {
 
     static RaftRequest.@Nullable BeginQuorumEpoch begin(BeginQuorumEpochRequest message) {
         if (message.topics().size() != 1
-                || !message.topics().get(0).topicName().equals(InternalTopics.CLUSTER_METADATA)
-                || message.topics().get(0).partitions().size() != 1) {
+                || !message.topics().getFirst().topicName().equals(InternalTopics.CLUSTER_METADATA)
+                || message.topics().getFirst().partitions().size() != 1) {
             return null;
         }
         BeginQuorumEpochRequest.PartitionData partition =
-                message.topics().get(0).partitions().get(0);
+                message.topics().getFirst().partitions().getFirst();
         return partition.partitionIndex() != 0
                 ? null
                 : new RaftRequest.BeginQuorumEpoch(partition.leaderEpoch(), partition.leaderId());
@@ -166,12 +166,12 @@ final class QuorumMessages {
 
     static RaftRequest.@Nullable EndQuorumEpoch end(EndQuorumEpochRequest message, short version) {
         if (message.topics().size() != 1
-                || !message.topics().get(0).topicName().equals(InternalTopics.CLUSTER_METADATA)
-                || message.topics().get(0).partitions().size() != 1) {
+                || !message.topics().getFirst().topicName().equals(InternalTopics.CLUSTER_METADATA)
+                || message.topics().getFirst().partitions().size() != 1) {
             return null;
         }
         EndQuorumEpochRequest.PartitionData partition =
-                message.topics().get(0).partitions().get(0);
+                message.topics().getFirst().partitions().getFirst();
         if (partition.partitionIndex() != 0) {
             return null;
         }

@@ -70,7 +70,7 @@ final class QuorumPeers {
      * folder has the addresses of the original nodes, which may still be running. Apache Kafka uses the log's address.
      */
     private Endpoint endpointOf(Voter to) {
-        Endpoint logged = to.endpoints().get(0);
+        Endpoint logged = to.endpoints().getFirst();
         for (QuorumVoter configured : settings.voters()) {
             if (configured.nodeId() == to.nodeId()) {
                 return new Endpoint(logged.listener(), configured.host(), configured.port(), logged.securityProtocol());

@@ -48,7 +48,7 @@ public final class QuorumRequests {
             respond.accept(new VoteResponse().setErrorCode(refusal.code()));
             return;
         }
-        Uuid directoryId = message.topics().get(0).partitions().get(0).voterDirectoryId();
+        Uuid directoryId = message.topics().getFirst().partitions().getFirst().voterDirectoryId();
         serve(
                 vote,
                 message.voterId(),
@@ -68,10 +68,10 @@ public final class QuorumRequests {
                 && !message.leaderEndpoints().isEmpty()) {
             // Store the leader's address first, because this node fetches from it as soon as it follows it.
             BeginQuorumEpochRequest.LeaderEndpoint first =
-                    message.leaderEndpoints().get(0);
+                    message.leaderEndpoints().getFirst();
             addresses.learn(new QuorumVoter(begin.leaderId(), first.host(), first.port()));
         }
-        Uuid directoryId = message.topics().get(0).partitions().get(0).voterDirectoryId();
+        Uuid directoryId = message.topics().getFirst().partitions().getFirst().voterDirectoryId();
         serve(
                 begin,
                 message.voterId(),

@@ -42,7 +42,7 @@ public record QuorumSettings(
     /** Returns the configured voters whose ids are known. */
     VoterSet voterSet() {
         String listener = values.isGiven(BrokerConfigs.CONTROLLER_LISTENER_NAMES)
-                ? values.listValue(BrokerConfigs.CONTROLLER_LISTENER_NAMES).get(0)
+                ? values.listValue(BrokerConfigs.CONTROLLER_LISTENER_NAMES).getFirst()
                 : "CONTROLLER";
         List<Voter> known = new ArrayList<>();
         for (QuorumVoter voter : voters) {
@@ -68,7 +68,7 @@ public record QuorumSettings(
     boolean startsFirstElection() {
         return values.booleanValue(BrokerConfigs.CONTROLLER_QUORUM_EARLY_ELECTION_ENABLE)
                 && !voters.isEmpty()
-                && voters.get(0).nodeId() == nodeId;
+                && voters.getFirst().nodeId() == nodeId;
     }
 
     long fetchTimeoutMs() {

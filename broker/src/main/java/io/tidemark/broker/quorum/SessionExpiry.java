@@ -77,7 +77,7 @@ final class SessionExpiry {
         for (List<ApiMessage> records = controller.fenceOneExpired(nowMs);
                 !records.isEmpty();
                 records = controller.fenceOneExpired(nowMs)) {
-            LOG.info("Controller {} fences a broker whose session has expired: {}", nodeId, records.get(0));
+            LOG.info("Controller {} fences a broker whose session has expired: {}", nodeId, records.getFirst());
             commands.append(records);
         }
     }

@@ -177,8 +177,8 @@ final class SnapshotFetcher {
 
     private static FetchSnapshotResponse.@Nullable PartitionSnapshot piece(FetchSnapshotResponse response) {
         return response.topics().size() == 1
-                        && response.topics().get(0).partitions().size() == 1
-                ? response.topics().get(0).partitions().get(0)
+                        && response.topics().getFirst().partitions().size() == 1
+                ? response.topics().getFirst().partitions().getFirst()
                 : null;
     }
 

@@ -122,9 +122,9 @@ final class SnapshotServer {
 
     private static FetchSnapshotResponse withLeader(FetchSnapshotResponse response, short version, View view) {
         response.topics()
-                .get(0)
+                .getFirst()
                 .partitions()
-                .get(0)
+                .getFirst()
                 .setCurrentLeader(new FetchSnapshotResponse.LeaderIdAndEpoch()
                         .setLeaderId(view.leaderId())
                         .setLeaderEpoch(view.leaderEpoch()));

@@ -49,7 +49,7 @@ public final class AddressQuotas {
     public static List<ClientQuotaRecord> recordsOf(Collection<ClientQuotaRecord> all) {
         List<ClientQuotaRecord> records = new ArrayList<>();
         for (ClientQuotaRecord record : all) {
-            if (record.entity().get(0).entityType().equals(IP)
+            if (record.entity().getFirst().entityType().equals(IP)
                     && QuotaKey.of(record.key()) == QuotaKey.CONNECTION_CREATION_RATE) {
                 records.add(record);
             }
@@ -71,7 +71,7 @@ public final class AddressQuotas {
 
     /** Returns the name of the entity, which is empty for the default. */
     private static String nameIn(ClientQuotaRecord record) {
-        String name = record.entity().get(0).entityName();
+        String name = record.entity().getFirst().entityName();
         return name == null ? DEFAULT : name;
     }
 

@@ -124,9 +124,9 @@ final class MetadataPartition {
                 response -> {
                     var answer = ((ListOffsetsResponse) response)
                             .topics()
-                            .get(0)
+                            .getFirst()
                             .partitions()
-                            .get(0);
+                            .getFirst();
                     if (answer.errorCode() == ErrorCode.NONE.code()) {
                         found.accept(answer.offset());
                         onChanged.run();
@@ -210,9 +210,9 @@ final class MetadataPartition {
                 response -> {
                     ErrorCode error = ErrorCode.forCode(((ProduceResponse) response)
                             .responses()
-                            .get(0)
+                            .getFirst()
                             .partitionResponses()
-                            .get(0)
+                            .getFirst()
                             .errorCode());
                     if (error == ErrorCode.NONE) {
                         segments.replay(Unpooled.wrappedBuffer(value));

@@ -122,11 +122,11 @@ final class RemoteReads {
 
     private CompletableFuture<Loaded> start(StoreCalls calls, long offset, long bound, boolean isReadCommitted) {
         List<Span> spans = remote.get().from(offset);
-        if (spans.isEmpty() || spans.get(0).startOffset() > offset) {
+        if (spans.isEmpty() || spans.getFirst().startOffset() > offset) {
             return CompletableFuture.failedFuture(
                     new IOException("No remote segment has offset " + offset + " of " + partition.topicPartition()));
         }
-        Span first = spans.get(0);
+        Span first = spans.getFirst();
         // The marker of a transaction may be in any later segment, in either tier.
         List<AbortedTransaction> local = partition.log().localTier().abortedTransactions(offset, first.endOffset());
         CompletableFuture<Loaded> read = calls.run(Operation.READ, first.segment(), () -> {

@@ -25,7 +25,7 @@ final class ConnectorErrors {
             return Stream.of(new Report(
                     Weight.HARM,
                     (state.connector().state() == State.FAILED ? "The " : "A task of ") + connector + " has failed: "
-                            + quote(state.errors().get(0))));
+                            + quote(state.errors().getFirst())));
         }
         Status status = state.connector();
         if (status.state() == State.PAUSED || status.state() == State.STOPPED) {
@@ -52,6 +52,6 @@ final class ConnectorErrors {
         if (causes.isEmpty()) {
             return RootCause.shortened(trace.lines().findFirst().orElse("it has reported no exception"), LONGEST_QUOTE);
         }
-        return causes.getLast() + (causes.size() == 1 ? "" : ". It was reported as " + causes.get(0));
+        return causes.getLast() + (causes.size() == 1 ? "" : ". It was reported as " + causes.getFirst());
     }
 }

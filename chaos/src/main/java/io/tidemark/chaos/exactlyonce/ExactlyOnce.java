@@ -623,7 +623,7 @@ public final class ExactlyOnce {
             throw refused(new IllegalStateException(
                     "An example of a value needs one topic. Call from(topic) first, or pass a ProducerRecord"));
         }
-        return new ProducerRecord<>(inputs.get(0), value);
+        return new ProducerRecord<>(inputs.getFirst(), value);
     }
 
     /**
@@ -936,7 +936,7 @@ public final class ExactlyOnce {
                         chain.stream(), targets.stream().flatMap(target -> target.topics().stream()))
                 .toList();
         List<Stage> all = new ArrayList<>(laterStages);
-        all.add(0, new Stage(inputs.isEmpty() ? "" : inputs.get(0), group, instances, first));
+        all.add(0, new Stage(inputs.isEmpty() ? "" : inputs.getFirst(), group, instances, first));
         List<Description.Stage> stages = new ArrayList<>();
         DatabaseLogins logins = new DatabaseLogins(databases);
         for (Stage stage : all) {

@@ -23,7 +23,7 @@ record ExampleField(List<String> path, String text) {
     }
 
     boolean isIn(String part) {
-        return path.get(0).equals(part);
+        return path.getFirst().equals(part);
     }
 
     /** Returns true if it is a whole key, value or header. */

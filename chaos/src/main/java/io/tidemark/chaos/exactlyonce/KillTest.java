@@ -65,7 +65,7 @@ public final class KillTest {
 
     private KillTest(List<Cluster> clusters) {
         this.clusters = clusters;
-        this.onEnd = TestMistakes.of(clusters.get(0)).expectFinalCall("verdict(test)", KillTest.class);
+        this.onEnd = TestMistakes.of(clusters.getFirst()).expectFinalCall("verdict(test)", KillTest.class);
     }
 
     /** The test that is repeated. */
@@ -136,7 +136,7 @@ public final class KillTest {
                 new Settings(clientId, faults, sameRecords, timeLimit),
                 ReportFiles.currentTest(),
                 TestedApplication::in);
-        play(runs.next(), test, clusters.get(0));
+        play(runs.next(), test, clusters.getFirst());
         Map<Integer, AssertionError> findings = new ConcurrentSkipListMap<>();
         AtomicInteger begun = new AtomicInteger();
         ExecutorService threads = Executors.newCachedThreadPool();
@@ -148,12 +148,12 @@ public final class KillTest {
             for (Future<?> other : others) {
                 other.get();
             }
-            playAll(runs, test, clusters.get(0), begun, findings);
+            playAll(runs, test, clusters.getFirst(), begun, findings);
         } finally {
             threads.shutdownNow();
         }
         return UnreadVerdicts.watch(
-                clusters.get(0), new KillVerdict(runs.publish(), findings.values()), KillVerdict::wasRead);
+                clusters.getFirst(), new KillVerdict(runs.publish(), findings.values()), KillVerdict::wasRead);
     }
 
     /** Plays the runs that no other thread has taken, and returns the findings by the order in which their runs began. */

@@ -68,7 +68,7 @@ final class ProcessPipeline implements Pipeline {
 
     static ProcessPipeline ofCommand(ProcessBuilder builder) {
         List<String> command = List.copyOf(builder.command());
-        if (command.isEmpty() || command.get(0).isBlank()) {
+        if (command.isEmpty() || command.getFirst().isBlank()) {
             throw new IllegalArgumentException("A command must begin with a program, for example \"node\", \"app.js\"");
         }
         File directory =
@@ -77,7 +77,7 @@ final class ProcessPipeline implements Pipeline {
         environment.forEach(KnownSecrets::noteSetting);
         KnownSecrets.noteText(String.join(" ", command));
         // Messages leave out the arguments, which may contain a password.
-        return new ProcessPipeline(command.get(0), () -> RunningProgram.start(command, directory, environment, LOG));
+        return new ProcessPipeline(command.getFirst(), () -> RunningProgram.start(command, directory, environment, LOG));
     }
 
     /** Makes an exit show in {@link #hasEnded} instead of causing a restart. */

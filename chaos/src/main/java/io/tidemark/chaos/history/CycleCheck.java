@@ -61,7 +61,7 @@ record CycleCheck(HistoryIndex index, List<Anomaly> anomalies) {
             long before = History.NO_TRANSACTION;
             String valueBefore = "";
             for (Map.Entry<Long, List<Entry>> at : log.getValue().entrySet()) {
-                String value = at.getValue().get(0).value();
+                String value = at.getValue().getFirst().value();
                 long transaction = writerOf(value);
                 if (transaction != History.NO_TRANSACTION) {
                     if (before != History.NO_TRANSACTION && before != transaction) {

@@ -119,7 +119,7 @@ final class HistoryIndex {
     /** Adds a single entry to the known ones, unless one of them has its value. */
     private static List<Entry> joined(List<Entry> known, List<Entry> single) {
         for (Entry other : known) {
-            if (other.value().equals(single.get(0).value())) {
+            if (other.value().equals(single.getFirst().value())) {
                 return known;
             }
         }

@@ -34,7 +34,7 @@ record OrderChecks(HistoryIndex index, AllowedAnomalies allowances, List<Anomaly
             }
         }
         streams.values().stream()
-                .sorted(Comparator.comparingLong(sends -> sends.get(0).step()))
+                .sorted(Comparator.comparingLong(sends -> sends.getFirst().step()))
                 .forEach(this::checkSends);
     }
 

@@ -109,10 +109,10 @@ record WriteChecks(HistoryIndex index, AllowedAnomalies allowances, List<Anomaly
         if (!seen.isEmpty() && !missing.isEmpty()) {
             add(
                     Kind.TORN_TRANSACTION,
-                    "transaction " + sends.get(0).transaction() + " of "
-                            + sends.get(0).process(),
+                    "transaction " + sends.getFirst().transaction() + " of "
+                            + sends.getFirst().process(),
                     "of one transaction, " + values(seen) + " was read and " + values(missing) + " is missing",
-                    versionOne(sends.get(0)));
+                    versionOne(sends.getFirst()));
         }
     }
 

@@ -124,7 +124,7 @@ final class BackgroundPlayer implements FaultPlayer {
     private boolean isLeftOut(Step step) {
         if (step.faultType() == FaultType.RESTART || step.faultType() == FaultType.RESUME) {
             // The clean-up after a test may have healed the cluster.
-            return cluster.node(step.nodes().get(0)).state() == NodeState.RUNNING;
+            return cluster.node(step.nodes().getFirst()).state() == NodeState.RUNNING;
         }
         return randomCall.isPresent()
                 && step.faultType().isFault()
@@ -207,7 +207,7 @@ final class BackgroundPlayer implements FaultPlayer {
                 .toList();
         if (faultCount() == 0 || !missed.isEmpty()) {
             throw new AssertionError(
-                    "The test ended before " + (faultCount() == 0 ? "any fault" : "the step [" + missed.get(0) + "]")
+                    "The test ended before " + (faultCount() == 0 ? "any fault" : "the step [" + missed.getFirst() + "]")
                             + " was played in the background, so it has not shown what it claims to show. Begin the schedule at 0 ms,"
                             + " or continue until BackgroundFaults.count() is high enough. A later step that may not come needs maybe.\n"
                             + new ScheduleResult(List.copyOf(done))

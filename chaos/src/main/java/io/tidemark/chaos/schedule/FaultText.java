@@ -45,8 +45,8 @@ public record FaultText(boolean isMaybe, List<String> words) {
             throw new IllegalArgumentException(
                     "The text has " + lines.size() + " lines; expected one fault, for example [stallReplication 2]");
         }
-        List<String> words = List.of(lines.get(0).split("\\h+"));
-        boolean isMaybe = words.size() > 1 && words.get(0).equals(MAYBE);
+        List<String> words = List.of(lines.getFirst().split("\\h+"));
+        boolean isMaybe = words.size() > 1 && words.getFirst().equals(MAYBE);
         return new FaultText(isMaybe, words.subList(isMaybe ? 1 : 0, words.size()));
     }
 
@@ -57,7 +57,7 @@ public record FaultText(boolean isMaybe, List<String> words) {
      * @throws IllegalStateException if the cluster is in the wrong state for it
      */
     public void inject(Cluster cluster, Chaos chaos) {
-        if (RuleText.beginsWith(words.get(0))) {
+        if (RuleText.beginsWith(words.getFirst())) {
             RuleText.declare(chaos, words);
         } else if (isTransaction()) {
             TransactionText.open(cluster, chaos, words);
@@ -72,13 +72,13 @@ public record FaultText(boolean isMaybe, List<String> words) {
     }
 
     public boolean isTransaction() {
-        return TransactionText.beginsWith(words.get(0));
+        return TransactionText.beginsWith(words.getFirst());
     }
 
     private Step step() {
         FaultType type;
         try {
-            type = FaultType.ofText(words.get(0));
+            type = FaultType.ofText(words.getFirst());
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException(
                     e.getMessage() + ", " + TransactionText.OPEN + ", " + TransactionText.ORPHAN

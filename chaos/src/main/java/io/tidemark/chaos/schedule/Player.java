@@ -40,7 +40,7 @@ record Player(
             if (step.faultType() == FaultType.LOSE_ZONE) {
                 ClusterInternals.running(cluster)
                         .zones()
-                        .nodesOf(step.arguments().get(0));
+                        .nodesOf(step.arguments().getFirst());
             }
             if (!step.condition().isEmpty()) {
                 condition(step, conditions);

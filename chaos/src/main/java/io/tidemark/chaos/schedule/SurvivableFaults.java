@@ -142,7 +142,7 @@ final class SurvivableFaults {
             return step.nodes();
         }
         List<Set<Integer>> groups =
-                new ArrayList<>(ArgumentType.groupsOf(step.arguments().get(0)));
+                new ArrayList<>(ArgumentType.groupsOf(step.arguments().getFirst()));
         groups.remove(Collections.max(groups, Comparator.comparingInt(Set::size)));
         return groups.stream().flatMap(Set::stream).toList();
     }
@@ -159,7 +159,7 @@ final class SurvivableFaults {
 
     private String tooFew(Step step) {
         boolean isComing = step.faultType().addsNode();
-        ArgumentType argumentType = step.faultType().argumentTypes().get(0);
+        ArgumentType argumentType = step.faultType().argumentTypes().getFirst();
         int more = come.getOrDefault(argumentType, 0);
         if (!disabledNodes.isEmpty() || (isAnyDisabled && !step.condition().isEmpty())) {
             return "it needs all nodes, and one is disabled and not healed yet";

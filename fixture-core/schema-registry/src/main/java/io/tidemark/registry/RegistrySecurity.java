@@ -62,7 +62,7 @@ record RegistrySecurity(Login login, @Nullable SSLContext tls, Map<String, Strin
 
     private static Login bearer(List<String> tokens, Map<String, String> config) {
         config.put("bearer.auth.credentials.source", "STATIC_TOKEN");
-        config.put("bearer.auth.token", tokens.get(0));
+        config.put("bearer.auth.token", tokens.getFirst());
         return Login.bearer(tokens::contains);
     }
 

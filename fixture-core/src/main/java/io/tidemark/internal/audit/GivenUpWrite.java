@@ -80,7 +80,7 @@ final class GivenUpWrite {
         deliveries.forEach(delivery -> byOffset.put(delivery.fromOffset(), delivery));
         long endOffset =
                 deliveries.stream().mapToLong(Delivery::endOffset).max().orElseThrow();
-        logs.of(deliveries.get(0).partition())
+        logs.of(deliveries.getFirst().partition())
                 .from(byOffset.firstKey())
                 .below(endOffset)
                 .forEach(record -> {

@@ -49,7 +49,7 @@ public final class LogAccess {
                                             .orElse(-1));
         }
         Function<OffsetCommitResponse, Short> errorCode =
-                response -> response.topics().get(0).partitions().get(0).errorCode();
+                response -> response.topics().getFirst().partitions().getFirst().errorCode();
         OffsetCommitResponse response = CoordinatorRequests.ofGroup(
                         ClusterInternals.running(cluster).nodes(),
                         group,

@@ -49,7 +49,7 @@ public final class UnsecuredTokens implements AuthenticateCallbackHandler {
 
     @Override
     public void configure(Map<String, ?> configs, String mechanism, List<AppConfigurationEntry> logins) {
-        user = String.valueOf(logins.get(0).getOptions().get(SUBJECT));
+        user = String.valueOf(logins.getFirst().getOptions().get(SUBJECT));
     }
 
     @Override

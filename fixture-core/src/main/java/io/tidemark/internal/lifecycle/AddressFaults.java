@@ -218,7 +218,7 @@ public final class AddressFaults implements AutoCloseable {
         restarts.awaitWhole("The brokers cannot move in turn: the cluster is not in sync");
         List<Node> brokers = beginMove(brokerIds, " in turn", listener);
         for (Node broker : brokers) {
-            if (!broker.equals(brokers.get(0))) {
+            if (!broker.equals(brokers.getFirst())) {
                 Wait.upTo(pause, "the end of the pause before " + broker)
                         .every(Duration.ofMillis(50))
                         .failingOn(nodes::viewOfMetadata)

@@ -96,7 +96,7 @@ public final class LeaderElection {
     public ClusterView viewOf(List<NewLeader> leaders) {
         return leaders.size() == 1
                 ? nodes.view(
-                        leaders.get(0).state().topic(), leaders.get(0).state().partition())
+                        leaders.getFirst().state().topic(), leaders.getFirst().state().partition())
                 : nodes.view();
     }
 
@@ -153,11 +153,11 @@ public final class LeaderElection {
                         .setTimeoutMs((int) nodes.timeoutMs())
                         .setTopics(List.copyOf(topics.values())),
                 AlterPartitionReassignmentsResponse.class,
-                ASSIGN + " " + describe(assignments.get(0).state().name(), assignments.size()));
+                ASSIGN + " " + describe(assignments.getFirst().state().name(), assignments.size()));
     }
 
     private static void requireAssigned(List<Assignment> assignments, AlterPartitionReassignmentsResponse response) {
-        require(response.errorCode(), describe(assignments.get(0).state().name(), assignments.size()), ASSIGN);
+        require(response.errorCode(), describe(assignments.getFirst().state().name(), assignments.size()), ASSIGN);
         response.responses().forEach(topic -> topic.partitions()
                 .forEach(result -> require(result.errorCode(), topic.name() + "-" + result.partitionIndex(), ASSIGN)));
     }
@@ -170,7 +170,7 @@ public final class LeaderElection {
                     .partitions()
                     .add(partition.partition());
         }
-        String subject = describe(partitions.get(0).toString(), partitions.size());
+        String subject = describe(partitions.getFirst().toString(), partitions.size());
         Answer<ElectLeadersResponse> answer = nodes.askController(
                 new ElectLeadersRequest()
                         .setElectionType(type)
@@ -211,7 +211,7 @@ public final class LeaderElection {
 
     private void awaitLeaders(List<NewLeader> leaders, Map<Integer, BooleanSupplier> hasEnded) {
         List<NewLeader> pending = new ArrayList<>(leaders);
-        NewLeader first = leaders.get(0);
+        NewLeader first = leaders.getFirst();
         Readiness.awaitNothing(
                 nodes,
                 () -> {

@@ -52,8 +52,8 @@ public final class QuotaChanges {
 
     private static boolean isOfUser(DescribeClientQuotasResponse.EntryData entry, String user) {
         return entry.entity().size() == 1
-                && entry.entity().get(0).entityType().equals(USER)
-                && user.equals(entry.entity().get(0).entityName());
+                && entry.entity().getFirst().entityType().equals(USER)
+                && user.equals(entry.entity().getFirst().entityName());
     }
 
     /** Removes all quotas. */

@@ -445,7 +445,7 @@ public final class RunningCluster {
     public String createTopic(TopicSpec topic) {
         requireOpen();
         ClusterSpec.check(topic, nodes.brokerIds(), controllerConfig());
-        return topics.create(List.of(topic), timeoutMs()).get(0);
+        return topics.create(List.of(topic), timeoutMs()).getFirst();
     }
 
     /** Returns true if a topic may belong to other users: the cluster already ran, and the fixture has not created the topic. */

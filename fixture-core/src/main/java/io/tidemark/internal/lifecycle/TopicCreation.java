@@ -93,7 +93,7 @@ final class TopicCreation {
                 .map(MetadataReport.Partition::replicas)
                 .toList();
         boolean hasReplicas = wanted.assignments().isEmpty()
-                ? replicas.size() == wanted.numPartitions() && replicas.get(0).size() == wanted.replicationFactor()
+                ? replicas.size() == wanted.numPartitions() && replicas.getFirst().size() == wanted.replicationFactor()
                 : replicas.equals(wanted.assignments().stream()
                         .map(CreateTopicsRequest.CreatableReplicaAssignment::brokerIds)
                         .toList());

@@ -44,7 +44,7 @@ final class ClusterApi {
      * @throws IllegalStateException if the cluster is in the wrong state for it, for example if a node to kill is down
      */
     Object execute(Request request) {
-        return switch (request.path().isEmpty() ? "" : request.path().get(0)) {
+        return switch (request.path().isEmpty() ? "" : request.path().getFirst()) {
             case "" -> {
                 request.requireMethod(GET);
                 yield state();

@@ -152,7 +152,7 @@ record Options(
 
     /** Returns the name of the listener whose addresses are told to clients; empty for the default one. */
     String clientListener() {
-        return published.isEmpty() ? "" : published.get(0).listener();
+        return published.isEmpty() ? "" : published.getFirst().listener();
     }
 
     private static void publish(Cluster.Builder cluster, List<PublishedAddress> published, String value) {

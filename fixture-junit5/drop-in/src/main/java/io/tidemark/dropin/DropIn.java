@@ -46,6 +46,6 @@ public final class DropIn {
             throw new IllegalStateException("Expected one cluster for this test, but it has [" + found.size() + "]."
                     + (found.isEmpty() ? WHEN : " Select one with DropIn.clusterOf(fixture)"));
         }
-        return found.get(0).cluster();
+        return found.getFirst().cluster();
     }
 }

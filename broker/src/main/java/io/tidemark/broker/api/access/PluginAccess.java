@@ -51,7 +51,7 @@ public final class PluginAccess {
         Endpoint interBroker = listeners.stream()
                 .filter(listener -> listener.listener().equals(interBrokerName))
                 .findFirst()
-                .orElse(listeners.get(0));
+                .orElse(listeners.getFirst());
         plugin.start(clusterId, nodeId, listeners, interBroker)
                 .whenComplete((nothing, failure) -> loop.execute(() -> {
                     if (failure == null) {

@@ -116,7 +116,7 @@ public final class CoordinatorAccess<S extends CoordinatorShard> {
                         answers.forEach(all::addAll);
                         reply.accept(all);
                     } else {
-                        error.accept(errors.get(0));
+                        error.accept(errors.getFirst());
                     }
                 });
     }

@@ -155,7 +155,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
         if (version >= KEYS_VERSION) {
             return response;
         }
-        Coordinator only = response.coordinators().get(0);
+        Coordinator only = response.coordinators().getFirst();
         return new FindCoordinatorResponse()
                 .setNodeId(only.nodeId())
                 .setHost(only.host())

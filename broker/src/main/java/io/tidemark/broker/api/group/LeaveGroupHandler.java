@@ -52,7 +52,7 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest> {
         }
         short error = response.errorCode() == ErrorCode.NONE.code()
                         && !response.members().isEmpty()
-                ? response.members().get(0).errorCode()
+                ? response.members().getFirst().errorCode()
                 : response.errorCode();
         return response.setErrorCode(error).setMembers(new ArrayList<>());
     }

@@ -83,7 +83,7 @@ public final class OffsetFetchShapes {
             }
             return new OffsetFetchResponse().setGroups(groups);
         }
-        OffsetFetchResponseGroup group = groups.get(0);
+        OffsetFetchResponseGroup group = groups.getFirst();
         OffsetFetchResponse response = new OffsetFetchResponse();
         boolean hasFailed = group.errorCode() != ErrorCode.NONE.code();
         if (version >= TOP_LEVEL_ERROR_VERSION) {

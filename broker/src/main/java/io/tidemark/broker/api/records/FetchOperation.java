@@ -103,7 +103,7 @@ final class FetchOperation implements DelayedOperation {
             context.onNextRequest(next -> {
                 if (!isDone && !isOrdinaryFetch(next)) {
                     isOvertaken = true;
-                    partitions.waiting().onEvent(keys.get(0));
+                    partitions.waiting().onEvent(keys.getFirst());
                 }
             });
         }

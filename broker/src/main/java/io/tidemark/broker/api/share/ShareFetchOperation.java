@@ -66,7 +66,7 @@ final class ShareFetchOperation implements DelayedOperation {
             context.onNextRequest(next -> {
                 if (!isDone) {
                     isOvertaken = true;
-                    with.partitions().waiting().onEvent(keys.get(0));
+                    with.partitions().waiting().onEvent(keys.getFirst());
                 }
             });
         }

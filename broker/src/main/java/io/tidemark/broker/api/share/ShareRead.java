@@ -146,7 +146,7 @@ record ShareRead(ErrorCode error, @Nullable BatchSlice records, List<AcquiredRan
 
         /** Returns the part of the slice from the first to the last batch with acquired records. */
         BatchSlice with(List<AcquiredRange> acquired, BatchSlice records) {
-            long first = acquired.get(0).firstOffset();
+            long first = acquired.getFirst().firstOffset();
             long last = acquired.getLast().lastOffset();
             int from = 0;
             int to = 0;

@@ -91,7 +91,7 @@ public final class TransactionVerification {
         private void start() {
             Map<TopicPartition, AppendPermission> permissions = new TreeMap<>();
             Map<TopicPartition, VerificationGuard> asked = new TreeMap<>();
-            Part first = parts.get(0);
+            Part first = parts.getFirst();
             for (Part part : parts) {
                 TopicPartition name = part.partition.topicPartition();
                 if (part.producerId != first.producerId) {

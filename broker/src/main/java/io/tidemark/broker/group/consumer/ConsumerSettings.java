@@ -83,7 +83,7 @@ public final class ConsumerSettings {
     }
 
     String defaultAssignor() {
-        return assignorNames().get(0);
+        return assignorNames().getFirst();
     }
 
     /** Returns the default if this broker has no such assignor. A former coordinator of the group may have had it. */

@@ -67,7 +67,7 @@ record MemberProfile(
 
         /** Returns the protocol that the coordinator reports to the member. */
         MemberProtocol first() {
-            return protocols.get(0);
+            return protocols.getFirst();
         }
     }
 

@@ -80,7 +80,7 @@ final class Upgrades {
         Assignment assignment;
         try {
             subscription =
-                    ConsumerProtocol.subscription(member.protocols().get(0).metadata());
+                    ConsumerProtocol.subscription(member.protocols().getFirst().metadata());
             assignment = member.assignment().length == 0
                     ? Assignment.EMPTY
                     : assignment(classic, ConsumerProtocol.assignment(member.assignment()));

@@ -31,7 +31,7 @@ record DirtyRange(long firstDirtyOffset, long endOffset, long cleanBytes, long d
         long firstDirty = Math.max(logStartOffset, cleanedTo);
         long cleanBytes = 0;
         long dirtyBytes = 0;
-        long end = segments.get(0).baseOffset();
+        long end = segments.getFirst().baseOffset();
         long earliestMs = Long.MAX_VALUE;
         for (SegmentSource segment : segments.subList(0, segments.size() - 1)) {
             boolean isDirty = segment.endOffset() > firstDirty;

@@ -21,7 +21,7 @@ final class SegmentGroups {
             boolean fits = bytes + segment.sizeInBytes() <= config.segmentBytes()
                     && indexBytes + segment.indexBytes() <= config.segmentIndexBytes()
                     && (group.isEmpty()
-                            || segment.endOffset() - 1 - group.get(0).baseOffset() <= Integer.MAX_VALUE);
+                            || segment.endOffset() - 1 - group.getFirst().baseOffset() <= Integer.MAX_VALUE);
             if (!fits && !group.isEmpty()) {
                 groups.add(group);
                 group = new ArrayList<>();

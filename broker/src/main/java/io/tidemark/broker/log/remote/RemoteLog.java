@@ -46,7 +46,7 @@ public record RemoteLog(long startOffset, List<Span> spans) {
         }
         return spans.isEmpty() || next < log.localStartOffset()
                 ? new RemoteLog(log.localStartOffset(), List.of())
-                : new RemoteLog(spans.get(0).startOffset(), List.copyOf(spans));
+                : new RemoteLog(spans.getFirst().startOffset(), List.copyOf(spans));
     }
 
     /** Returns the offset after the last remote record, or the start offset if there is none. */

@@ -28,7 +28,7 @@ record OauthBearerMechanism(TokenCheck tokens) implements SaslMechanism {
 
     private SaslExchange.Login check(String message, long nowMs) throws SaslRefusal {
         List<String> parts = Arrays.asList(message.split(SEPARATOR, -1));
-        String header = parts.get(0);
+        String header = parts.getFirst();
         String credentials = parts.stream()
                 .skip(1)
                 .filter(part -> part.toLowerCase(Locale.ROOT).startsWith(BEARER))

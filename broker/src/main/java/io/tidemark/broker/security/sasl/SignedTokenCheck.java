@@ -119,7 +119,7 @@ record SignedTokenCheck(
         } catch (InvalidJwtException e) {
             // The message of jose4j has all claims, so the cause is left out.
             throw new IllegalArgumentException(
-                    "the token " + problem(e.getErrorDetails().get(0).getErrorCode()));
+                    "the token " + problem(e.getErrorDetails().getFirst().getErrorCode()));
         }
     }
 

@@ -45,7 +45,7 @@ final class Pem {
             throws GeneralSecurityException, IOException {
         List<Certificate> certificates = certificates(chain);
         // The type of the key is that of the certificate's.
-        String algorithm = certificates.get(0).getPublicKey().getAlgorithm();
+        String algorithm = certificates.getFirst().getPublicKey().getAlgorithm();
         KeyStore store = emptyStore();
         store.setKeyEntry(
                 "key",
@@ -87,7 +87,7 @@ final class Pem {
         KeyFactory factory = KeyFactory.getInstance(algorithm);
         List<byte[]> plain = blocks(text, KEY);
         if (!plain.isEmpty()) {
-            return factory.generatePrivate(new PKCS8EncodedKeySpec(plain.get(0)));
+            return factory.generatePrivate(new PKCS8EncodedKeySpec(plain.getFirst()));
         }
         List<byte[]> encrypted = blocks(text, ENCRYPTED_KEY);
         if (encrypted.isEmpty()) {
@@ -97,7 +97,7 @@ final class Pem {
         if (password == null) {
             throw new GeneralSecurityException("the private key is encrypted; set ssl.key.password");
         }
-        return factory.generatePrivate(EncryptedKey.decrypt(encrypted.get(0), password));
+        return factory.generatePrivate(EncryptedKey.decrypt(encrypted.getFirst(), password));
     }
 
     private static List<byte[]> blocks(String text, String type) {

@@ -246,6 +246,6 @@ public final class DeadLetterQueues {
 
     private static ErrorCode errorOf(ProduceResponse response) {
         return ErrorCode.forCode(
-                response.responses().get(0).partitionResponses().get(0).errorCode());
+                response.responses().getFirst().partitionResponses().getFirst().errorCode());
     }
 }

@@ -74,6 +74,6 @@ public record Acknowledgement(long firstOffset, long lastOffset, List<Byte> type
     }
 
     byte type(long offset) {
-        return types.size() == 1 ? types.get(0) : types.get((int) (offset - firstOffset));
+        return types.size() == 1 ? types.getFirst() : types.get((int) (offset - firstOffset));
     }
 }

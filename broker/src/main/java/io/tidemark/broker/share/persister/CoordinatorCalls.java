@@ -61,7 +61,7 @@ final class CoordinatorCalls {
 
     private void sendNext() {
         if (!isUnderWay && !waiting.isEmpty()) {
-            send(waiting.get(0));
+            send(waiting.getFirst());
         }
     }
 

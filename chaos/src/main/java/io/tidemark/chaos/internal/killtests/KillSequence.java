@@ -138,7 +138,7 @@ public final class KillSequence implements Iterator<TestRun> {
                     .toList();
             if (!results.isEmpty() && results.stream().noneMatch(TrialResult::wasInjected)) {
                 reasons.add(
-                        kind.name() + " was never injected. " + results.get(0).story());
+                        kind.name() + " was never injected. " + results.getFirst().story());
             }
         }
         return reasons;

@@ -141,7 +141,7 @@ final class DescribedOutput extends PromiseCheck {
                 && !cycle.has(WorkCycle.Trait.WRITES_AFTER_ERRORS)
                 && (writes.stream().allMatch(step -> topics.contains(step.target()) && step.role() == Role.PRODUCE)
                         || (writes.size() == 1
-                                && writes.get(0).role() == Role.SERVICE
+                                && writes.getFirst().role() == Role.SERVICE
                                 && topics.isEmpty()
                                 && cycle.opaque().isEmpty()));
     }

@@ -20,7 +20,7 @@ record Limits(LiveApplication live, RunState run) {
         List<WorkCycle> cycles = live.cycles();
         Coverage coverage = run.coverage;
         // The stages share one scope.
-        live.test.stages().get(0).factory().report(coverage);
+        live.test.stages().getFirst().factory().report(coverage);
         if (live.test.source() != null && !live.instances.isProcess(0)) {
             coverage.notChecked(
                     Bypasses.SUBJECT, "they are not seen while the test's own thread runs code of the application");
@@ -49,7 +49,7 @@ record Limits(LiveApplication live, RunState run) {
                             + " test. To kill a real process, use Pipeline.process(...)");
         }
         live.input.source().ifPresent(source -> source.failedAfterWrite().forEach((number, step) -> {
-            if (described.size() == 1 && !described.get(0).numbers().contains(number)) {
+            if (described.size() == 1 && !described.getFirst().numbers().contains(number)) {
                 coverage.unknown("the call for [" + number + "] failed after its " + step.shortName()
                         + " had taken effect, and it has no output."
                         + " If every stored row must have an output, pass the rows to"

@@ -56,8 +56,8 @@ record Misreading(LiveApplication live, RunState run, Description.Target target,
         } else if (visible.isEmpty() && (isOver || written.size() >= missing / 2) && isOfApplication()) {
             return unrecognized("has written " + written.size() + " outputs to " + target.name()
                     + ", and none has the number of an input record, such as "
-                    + inputs.get(0).number() + ". One is "
-                    + quote(written.get(0).content().value()) + ". Say where the number is, with "
+                    + inputs.getFirst().number() + ". One is "
+                    + quote(written.getFirst().content().value()) + ". Say where the number is, with "
                     + (target.sink() != null ? "toSink(rows, row -> number)" : "outputNumber(...)")
                     + " or numbered(text -> number)");
         } else if (!visible.isEmpty() && run.backlog.isAllCommitted()) {
@@ -85,7 +85,7 @@ record Misreading(LiveApplication live, RunState run, Description.Target target,
                         .noneMatch(output -> keys.contains(output.content().key()))) {
             return unrecognized("has written none of the keys of finalValues(), such as "
                     + quote(keys.iterator().next()) + ", to " + target.name() + ". One of its keys is "
-                    + quote(written.get(0).content().key()) + ". Return the keys as the application writes them");
+                    + quote(written.getFirst().content().key()) + ". Return the keys as the application writes them");
         }
         return Optional.empty();
     }
@@ -118,7 +118,7 @@ record Misreading(LiveApplication live, RunState run, Description.Target target,
         // The last records may wait for a list that is not full yet.
         if (missing.stream().takeWhile(listed::contains).count() > Math.max(2, missing.size() / 2)
                 && missing.stream().noneMatch(seen::contains)) {
-            return unrecognized("writes one output for several input records, such as " + quote(lists.get(0))
+            return unrecognized("writes one output for several input records, such as " + quote(lists.getFirst())
                     + ". Return all their numbers, with expect(ExpectedOutput."
                     + (target.sink() != null ? "inSink" : "inTopic") + "(...).numbers(...))");
         }

@@ -231,7 +231,7 @@ final class SeededInput implements AutoCloseable {
     /** Returns the first record of each number. */
     Map<Long, ProducerRecord<byte[], byte[]>> records() {
         return sent.values().stream()
-                .collect(Collectors.toMap(Sent::number, one -> one.records().get(0)));
+                .collect(Collectors.toMap(Sent::number, one -> one.records().getFirst()));
     }
 
     /** Returns how many numbers were sent so far. */
@@ -286,9 +286,9 @@ final class SeededInput implements AutoCloseable {
     }
 
     private static String keyOf(List<ProducerRecord<byte[], byte[]>> records) {
-        return records.get(0).key() == null
+        return records.getFirst().key() == null
                 ? ""
-                : RecordText.shown(records.get(0).key());
+                : RecordText.shown(records.getFirst().key());
     }
 
     /** Sends a record for each key in one transaction, so that the application gets them together. */
@@ -517,7 +517,7 @@ final class SeededInput implements AutoCloseable {
                     fate,
                     at == null ? null : at.partition(),
                     at == null ? -1 : at.offset(),
-                    one.records().get(0).value() == null));
+                    one.records().getFirst().value() == null));
         }
         return inputs;
     }

@@ -168,7 +168,7 @@ public final class VerdictRun implements AutoCloseable {
     /** Returns the size of the first output. */
     private int outputs() {
         run.backlog.size();
-        return checks.get(0).count(false);
+        return checks.getFirst().count(false);
     }
 
     public void awaitBacklog(int most) {

@@ -148,7 +148,7 @@ public final class Burst {
     }
 
     Sent first() {
-        return rest.get(0);
+        return rest.getFirst();
     }
 
     /** Returns the moment before the first record, with the stores as its consumer has found them. */
@@ -228,7 +228,7 @@ public final class Burst {
         }
         while (hasCandidates()
                 && portion.size() < portionSize
-                && (portion.isEmpty() || joins(portion.get(0), rest.get(examined)))) {
+                && (portion.isEmpty() || joins(portion.getFirst(), rest.get(examined)))) {
             Sent next = rest.get(examined);
             if (mayBeInput(next)) {
                 if (examined >= joined && isReply(next)) {

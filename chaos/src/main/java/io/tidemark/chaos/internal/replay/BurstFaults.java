@@ -156,7 +156,7 @@ public final class BurstFaults {
     private Optional<Trial> choose() {
         int later = environment.terms().laterTests() + (burst.hasLaterInput() ? 1 : 0);
         for (List<Trial> due = due(); !due.isEmpty(); due = due()) {
-            Trial one = due.get(0);
+            Trial one = due.getFirst();
             kinds.onPlanned(one.kind());
             if (isBetweenRecords(one)) {
                 betweenRecords = Optional.empty();
@@ -325,7 +325,7 @@ public final class BurstFaults {
                 && trial.map(one -> one.fault().kind())
                         .filter(kind -> kind == ClientFault.REBALANCE
                                 || (kind == ClientFault.NEW_MEMBER
-                                        && profiles.get(0).cycle().membership() != WorkCycle.Membership.CLASSIC))
+                                        && profiles.getFirst().cycle().membership() != WorkCycle.Membership.CLASSIC))
                         .isPresent();
     }
 

@@ -24,10 +24,10 @@ final class EqualFaults {
                 continue;
             }
             boolean continues = !group.isEmpty()
-                    && (group.get(0).isInTransaction()
+                    && (group.getFirst().isInTransaction()
                             ? next.isInTransaction() || next.role() == Step.Role.END
                             : next.role() == Step.Role.SERVICE
-                                    && next.target().equals(group.get(0).target()));
+                                    && next.target().equals(group.getFirst().target()));
             boolean isCommit = next.isCommitOfService() || next.role() == Step.Role.END;
             if (continues && isCommit && group.contains(step)) {
                 return group;
@@ -75,7 +75,7 @@ final class EqualFaults {
             other = group.getLast();
         } else if (step.isToService()
                 && (kind == ClientFault.ORDERLY_STOP || (kind == ClientFault.SLOW_REQUEST && isSingle))) {
-            other = group.get(0);
+            other = group.getFirst();
         }
         return other.equals(step) ? Optional.empty() : Optional.of(trial.fault().nameAt(other));
     }

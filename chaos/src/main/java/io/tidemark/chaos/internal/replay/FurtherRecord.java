@@ -24,7 +24,7 @@ record FurtherRecord(List<ProducerRecord<byte[], byte[]>> earlier, ProducerRecor
      */
     static Optional<FurtherRecord> choose(
             List<ProducerRecord<byte[], byte[]>> input, List<ProducerRecord<byte[], byte[]>> others, boolean mayCopy) {
-        ProducerRecord<byte[], byte[]> first = input.get(0);
+        ProducerRecord<byte[], byte[]> first = input.getFirst();
         List<ProducerRecord<byte[], byte[]>> all =
                 input.stream().map(one -> beside(first, one)).toList();
         int last = all.size() - 1;
@@ -54,7 +54,7 @@ record FurtherRecord(List<ProducerRecord<byte[], byte[]>> earlier, ProducerRecor
     }
 
     private boolean hasKnownKey() {
-        return record.key() != null && Arrays.equals(earlier.get(0).key(), record.key());
+        return record.key() != null && Arrays.equals(earlier.getFirst().key(), record.key());
     }
 
     /** Returns the name of its partition. */

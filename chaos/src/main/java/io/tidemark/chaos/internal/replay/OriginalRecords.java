@@ -86,8 +86,8 @@ final class OriginalRecords {
         this.atCommits = atCommits;
         this.moments = moments;
         this.account = ClusterAccount.of(cluster);
-        long startNanos = moments.get(0).nanos();
-        if (!account.hasAllWrites() && account.writes().get(0).when().nanos() - startNanos > 0) {
+        long startNanos = moments.getFirst().nanos();
+        if (!account.hasAllWrites() && account.writes().getFirst().when().nanos() - startNanos > 0) {
             throw tooMany();
         }
         Map<TopicPartition, List<Write>> writes = account.writes().stream()

@@ -41,7 +41,7 @@ final class RecordedTest implements TestRecording {
     RecordedTest(ReplayRequest test, Supplier<Optional<ReplayedApplication>> framework, SuiteReplays suite) {
         this.test = test;
         this.suite = suite;
-        this.cluster = test.clusters().get(0);
+        this.cluster = test.clusters().getFirst();
         this.own = new OriginalRun(cluster);
         if (test.clusters().size() > 1) {
             own.refuse("it has " + test.clusters().size() + " clusters");

@@ -123,7 +123,7 @@ final class StoreChanges {
         ofStarts.clear();
         if (!writes().isEmpty()) {
             Set<String> ofTest = Stream.concat(rowsBetween(beforeTest, restored), rowsBetween(restored, end))
-                    .map(row -> row.get(0))
+                    .map(row -> row.getFirst())
                     .collect(Collectors.toSet());
             Set<String> workedOff = workedOff(restored);
             Checkpoint now = stores.save();

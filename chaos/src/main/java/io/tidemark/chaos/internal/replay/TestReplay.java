@@ -86,7 +86,7 @@ final class TestReplay {
             RunOutput output) {
         this.name = ReportFiles.withoutPackage(test.name());
         this.test = test;
-        this.cluster = test.clusters().get(0);
+        this.cluster = test.clusters().getFirst();
         this.own = own;
         this.applications = applications;
         this.firstTests = firstTests;

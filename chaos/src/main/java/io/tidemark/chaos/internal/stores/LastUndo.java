@@ -112,7 +112,7 @@ final class LastUndo {
         while (true) {
             kept.addAll(RowChange.addressesOf(locked));
             if (!locked.isEmpty()) {
-                noteObstacle(locked.get(0), "another transaction locks its rows. End that transaction before the test");
+                noteObstacle(locked.getFirst(), "another transaction locks its rows. End that transaction before the test");
             }
             Savepoint start = session.connection().setSavepoint();
             try {
@@ -132,7 +132,7 @@ final class LastUndo {
                 }
             } catch (SqlUndo.Stuck e) {
                 session.connection().rollback(start);
-                noteObstacle(e.edits.get(0), String.valueOf(e.getMessage()));
+                noteObstacle(e.edits.getFirst(), String.valueOf(e.getMessage()));
                 Set<List<String>> failed = RowChange.addressesOf(e.edits);
                 List<RowChange> stuck = edits.stream()
                         .filter(edit -> failed.contains(edit.address()))

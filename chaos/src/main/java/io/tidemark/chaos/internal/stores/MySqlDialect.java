@@ -174,7 +174,7 @@ final class MySqlDialect implements SqlDialect {
         if (!LISTS_ALL_TRIGGERS.matcher(session.value("SELECT VERSION()")).lookingAt()
                 && session.query("SHOW GRANTS").stream()
                         .noneMatch(
-                                grant -> GRANT_OF_TRIGGERS.matcher(grant.get(0)).matches())) {
+                                grant -> GRANT_OF_TRIGGERS.matcher(grant.getFirst()).matches())) {
             // The server hides the triggers from this user, so each table may have one.
             queries.add(
                     "SELECT 'TRIGGER', TABLE_SCHEMA, TABLE_NAME, 'INSERT UPDATE DELETE', '' FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_SCHEMA = DATABASE()");
@@ -251,7 +251,7 @@ final class MySqlDialect implements SqlDialect {
                         .toList(),
                 session.queryIfPossible("SELECT next_not_cached_value FROM " + name + " WHERE cache_size <= 1").stream()
                         .flatMap(List::stream)
-                        .map(row -> "ALTER SEQUENCE " + name + " RESTART WITH " + row.get(0))
+                        .map(row -> "ALTER SEQUENCE " + name + " RESTART WITH " + row.getFirst())
                         .toList()));
     }
 

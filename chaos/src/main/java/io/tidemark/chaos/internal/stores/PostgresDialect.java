@@ -268,7 +268,7 @@ final class PostgresDialect implements SqlDialect {
             counters.add(new Counter(
                     sequence,
                     users.stream()
-                            .filter(user -> user.get(0).equals(row.get(0)))
+                            .filter(user -> user.getFirst().equals(row.getFirst()))
                             .map(user -> ObjectName.at(user, 1))
                             .toList(),
                     state.isEmpty()

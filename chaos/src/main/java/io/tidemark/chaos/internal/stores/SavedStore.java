@@ -91,7 +91,7 @@ public abstract class SavedStore<S> implements AutoCloseable {
 
     public final synchronized void beginReplays(List<Checkpoint> ownRun, SavedStores.Terms terms) {
         List<RowChange> changes = new ArrayList<>();
-        S state = at(ownRun.get(0));
+        S state = at(ownRun.getFirst());
         for (Checkpoint next : ownRun) {
             changes.addAll(changes(state, at(next)));
             state = at(next);

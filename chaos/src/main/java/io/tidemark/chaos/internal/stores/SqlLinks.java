@@ -66,7 +66,7 @@ final class SqlLinks {
         foreignKeys = ForeignKey.readAll(session);
         for (String query : session.dialect().links(session)) {
             for (List<String> row : session.query(query)) {
-                links.computeIfAbsent(Kind.valueOf(row.get(0)), kind -> new ArrayList<>())
+                links.computeIfAbsent(Kind.valueOf(row.getFirst()), kind -> new ArrayList<>())
                         .add(new Link(ObjectName.at(row, 1), row.get(3), row.get(4)));
             }
         }

@@ -144,8 +144,8 @@ public final class SqlSession implements AutoCloseable {
     static OptionalInt clientPortOf(Connection connection, SqlDialect dialect) {
         try {
             String client = BorrowedConnection.rowsOf(connection.createStatement(), dialect.client())
-                    .get(0)
-                    .get(0);
+                    .getFirst()
+                    .getFirst();
             if (!connection.getAutoCommit()) {
                 connection.rollback();
             }
@@ -185,7 +185,7 @@ public final class SqlSession implements AutoCloseable {
 
     /** Returns the first value of the first row. */
     String value(String sql) throws SQLException {
-        return query(sql).get(0).get(0);
+        return query(sql).getFirst().getFirst();
     }
 
     /** Returns the number of rows that it has changed. */

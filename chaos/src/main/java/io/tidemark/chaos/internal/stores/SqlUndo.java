@@ -130,7 +130,7 @@ final class SqlUndo {
         for (int round = 0; !edits.isEmpty(); round++) {
             if (round == MOST_ROUNDS) {
                 String refusal = session.takeRefusal();
-                throw new Stuck(edits, refusal.isEmpty() ? whyItDiffers(edits.get(0)) : Stuck.refused(refusal));
+                throw new Stuck(edits, refusal.isEmpty() ? whyItDiffers(edits.getFirst()) : Stuck.refused(refusal));
             }
             boolean isStuck = edits.stream().allMatch(edit -> tried.contains(edit.address()));
             boolean mayTryOtherWay = round % 2 == 1 && (isStuck || round > 2);

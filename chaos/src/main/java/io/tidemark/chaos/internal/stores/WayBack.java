@@ -189,7 +189,7 @@ final class WayBack {
         try {
             return new SqlUndo(store, now, wanted, Set.of(), this::requireSavedReinsert).run();
         } catch (SqlUndo.Stuck e) {
-            throw refusal(e.edits.get(0).table(), String.valueOf(e.getMessage()));
+            throw refusal(e.edits.getFirst().table(), String.valueOf(e.getMessage()));
         }
     }
 

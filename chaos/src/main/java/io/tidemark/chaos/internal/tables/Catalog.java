@@ -67,8 +67,8 @@ public final class Catalog {
     private static @Nullable String schemaOf(Connection connection, SqlProduct product) throws SQLException {
         return product == SqlProduct.H2
                 ? BorrowedConnection.rowsOf(connection.createStatement(), "SELECT SCHEMA()")
-                        .get(0)
-                        .get(0)
+                        .getFirst()
+                        .getFirst()
                 : connection.getSchema();
     }
 

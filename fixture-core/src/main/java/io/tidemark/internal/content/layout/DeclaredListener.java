@@ -26,7 +26,7 @@ public record DeclaredListener(
     /** Returns the port of a broker; 0 for any free port. */
     public int port(int position) {
         if (ports.size() == 1) {
-            return countedUp(ports.get(0), position);
+            return countedUp(ports.getFirst(), position);
         }
         return position >= 0 && position < ports.size() ? ports.get(position) : 0;
     }

@@ -75,7 +75,7 @@ final class ListenerReader {
             boolean isThisMachine = isLocal || EngineBridge.behind(host).isPresent();
             ports = List.of(bound != null ? bound.port() : advertised != null && isThisMachine ? advertised.port() : 0);
         }
-        int advertisedPort = advertised == null || advertised.port() == ports.get(0) ? 0 : advertised.port();
+        int advertisedPort = advertised == null || advertised.port() == ports.getFirst() ? 0 : advertised.port();
         return new DeclaredListener(protocol(name), ports, isOnAnyHost, host, advertisedPort, advertised != null);
     }
 
@@ -88,7 +88,7 @@ final class ListenerReader {
             throw new IllegalArgumentException("Config port has " + ports + " for " + brokers
                     + (brokers == 1 ? " broker" : " brokers") + "; give the port of each broker, or only the first");
         }
-        if (bound == null || bound.port() == 0 || ports.isEmpty() || ports.get(0) == bound.port()) {
+        if (bound == null || bound.port() == 0 || ports.isEmpty() || ports.getFirst() == bound.port()) {
             return ports;
         }
         if (ports.equals(List.of(0))) {

@@ -88,7 +88,7 @@ public record LoggedError(
                         System.nanoTime(),
                         firstLine(line.thread()),
                         kind,
-                        chain.isEmpty() ? firstLine(line.message()) : quote(chain.get(0)),
+                        chain.isEmpty() ? firstLine(line.message()) : quote(chain.getFirst()),
                         contextOf(chain),
                         Stream.concat(Stream.of(line.message()), chain.stream().map(Throwable::getMessage))
                                 .filter(Objects::nonNull)

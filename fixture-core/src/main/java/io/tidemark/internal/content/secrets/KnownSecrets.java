@@ -208,8 +208,8 @@ public final class KnownSecrets {
     }
 
     private static void addOfData(String value) {
-        OF_DATA.updateAndGet(both -> both.get(0).chars() < MOST_CHARS ? both : List.of(new SecretValues(), both.get(0)))
-                .get(0)
+        OF_DATA.updateAndGet(both -> both.getFirst().chars() < MOST_CHARS ? both : List.of(new SecretValues(), both.getFirst()))
+                .getFirst()
                 .add(value);
     }
 

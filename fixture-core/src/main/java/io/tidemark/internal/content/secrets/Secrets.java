@@ -62,7 +62,7 @@ public final class Secrets {
     public List<String> around(String text) {
         // As there, forms are looked for in the text whose known values are hidden.
         List<String> parts = around(placesIn(text, hasKnown), text);
-        StringBuilder withoutValues = new StringBuilder(parts.get(0));
+        StringBuilder withoutValues = new StringBuilder(parts.getFirst());
         BitSet secret = new BitSet();
         for (String part : parts.subList(1, parts.size())) {
             secret.set(withoutValues.length(), withoutValues.length() + SecretRule.HIDDEN.length());

@@ -165,10 +165,10 @@ final class ConsumerCauses {
         if (waiting.isEmpty()) {
             return Optional.empty();
         }
-        String records = Words.of(waiting) + " at offset " + waiting.get(0).offset() + " of " + partition;
+        String records = Words.of(waiting) + " at offset " + waiting.getFirst().offset() + " of " + partition;
         Optional<Delivery> sent = facts.deliveries(partition)
                 .filter(delivery -> delivery.clientId().equals(client.id())
-                        && delivery.covers(waiting.get(0).offset()))
+                        && delivery.covers(waiting.getFirst().offset()))
                 .reduce((earlier, later) -> later);
         if (sent.isPresent()) {
             return Optional.of(Cause.unusual(

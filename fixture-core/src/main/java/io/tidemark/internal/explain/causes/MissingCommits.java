@@ -78,7 +78,7 @@ record MissingCommits(Facts facts, Failure failure, List<SubscribedGroup> groups
     private Optional<Cause> causeOf(Delivery sent, long committed) {
         ClientProfile client = facts.account.client(sent.clientId());
         List<ReplicaRecord> records = after(committed, sent);
-        long offset = records.get(0).offset();
+        long offset = records.getFirst().offset();
         // ConsumerCauses describes a consumer that has not asked for the next records.
         if (facts.account.positions().getOrDefault(new Account.Reader(client.id(), sent.partition()), 0L) <= offset) {
             return Optional.empty();

@@ -75,7 +75,7 @@ final class MissingOutput {
             }
             long firstOffset = all.isEmpty()
                     ? partition.highWatermark().orElse(-1)
-                    : all.get(0).offset();
+                    : all.getFirst().offset();
             if (partition.logStartOffset().orElse(-1) != 0 || firstOffset != 0) {
                 incompleteTopics.add(partition.topic());
             }

@@ -108,10 +108,10 @@ final class ProducerCauses {
                 .limit(Diagnosis.MOST_EXAMINED)
                 .flatMap(same -> Stream.of(duplicate(same)
                                 .at(
-                                        same.get(0).partition().topic(),
-                                        List.of(same.get(0).record())))
+                                        same.getFirst().partition().topic(),
+                                        List.of(same.getFirst().record())))
                         .filter(cause -> cause.weight() != Cause.Weight.HINT
-                                || symptom.names(valueOf(same.get(0).record()))
+                                || symptom.names(valueOf(same.getFirst().record()))
                                 || symptom.counts()
                                         .filter(both -> both.actual() - both.expected() >= same.size() - 1
                                                 && both.actual()
@@ -199,11 +199,11 @@ final class ProducerCauses {
                     boolean isOvertaken = later.stream().skip(1).anyMatch(write -> isRetry(failed, write))
                             && facts.writes(failed.partition())
                                     .noneMatch(earlier ->
-                                            !failed.when().isBefore(earlier.when()) && isRetry(earlier, later.get(0)));
+                                            !failed.when().isBefore(earlier.when()) && isRetry(earlier, later.getFirst()));
                     return isOvertaken
                             ? Stream.of(Cause.harm(
                                             failed.when(),
-                                            Words.of(later.get(0)) + " has overtaken " + Words.of(failed) + " in "
+                                            Words.of(later.getFirst()) + " has overtaken " + Words.of(failed) + " in "
                                                     + failed.partition() + ", which " + Words.client(failed.clientId())
                                                     + " retried after " + resultOf(failed)
                                                     + ". Set enable.idempotence=true")
@@ -308,13 +308,13 @@ final class ProducerCauses {
                                                 .count()
                                         == 1))
                 .flatMap(copies -> copies.stream()
-                        .filter(other -> !other.partition().equals(copies.get(0).partition()))
+                        .filter(other -> !other.partition().equals(copies.getFirst().partition()))
                         .limit(1)
                         .map(other -> Cause.unusual(
                                         facts.writtenAt(other.partition(), other.record()),
                                         "Kafka keeps the order of records only within a partition, and these are in several partitions: "
-                                                + Words.of(copies.get(0).record()) + " in "
-                                                + copies.get(0).partition() + " and "
+                                                + Words.of(copies.getFirst().record()) + " in "
+                                                + copies.getFirst().partition() + " and "
                                                 + Words.of(other.record()) + " in " + other.partition()
                                                 + ANY_ORDER)
                                 .at(other.partition().topic(), List.of(other.record()))));
@@ -327,7 +327,7 @@ final class ProducerCauses {
                 .flatMap(record -> Stream.ofNullable(firsts.putIfAbsent(
                                 List.of(
                                         log.state().topic(),
-                                        Facts.contentOf(record).get(0)),
+                                        Facts.contentOf(record).getFirst()),
                                 log.partition()))
                         .filter(first -> !first.equals(log.partition()))
                         .map(first -> Cause.hint(

@@ -75,7 +75,7 @@ final class ShareCauses {
     /** Finds records that a client had written before the group began at a later offset. */
     Stream<Cause> skipped() {
         return shares().flatMap(share -> {
-            ShareStep first = share.steps().get(0);
+            ShareStep first = share.steps().getFirst();
             long firstAcquired = share.steps().stream()
                     .filter(step -> step.type() == ShareStep.Type.ACQUIRED)
                     .mapToLong(ShareStep::fromOffset)
@@ -183,8 +183,8 @@ final class ShareCauses {
             return waiting.isEmpty() || share.state().startOffset() < 0
                     ? Stream.empty()
                     : Stream.of(Cause.unusual(
-                                    facts.writtenAt(share.log().partition(), waiting.get(0)),
-                                    "Share group " + share.groupId() + " has not got " + share.nameOf(waiting.get(0))
+                                    facts.writtenAt(share.log().partition(), waiting.getFirst()),
+                                    "Share group " + share.groupId() + " has not got " + share.nameOf(waiting.getFirst())
                                             + ". "
                                             + (isConnected
                                                     ? "Its members may be busy with earlier records, or may have stopped polling"

@@ -63,15 +63,15 @@ final class Silence {
                         && TestTimeline.brokerOf(event).stream().anyMatch(brokerId -> mayNeed(facts, client, brokerId)))
                 .toList();
         if (since.isEmpty()
-                || wasGoneBefore(facts, client, since.get(0))
+                || wasGoneBefore(facts, client, since.getFirst())
                 || (client.hasSent(ApiKey.FETCH)
-                        && since.get(0).timestampMs() - last.timeMs() > client.fetchMaxWaitMs() + OVERDUE_MS)) {
+                        && since.getFirst().timestampMs() - last.timeMs() > client.fetchMaxWaitMs() + OVERDUE_MS)) {
             return Optional.empty();
         }
         // A move begins with a stop, which alone would not explain a lasting silence.
         Optional<TimelineEvent> move =
                 since.stream().filter(event -> actionOf(event) == Action.MOVE).findFirst();
-        TimelineEvent fault = move.orElse(since.get(0));
+        TimelineEvent fault = move.orElse(since.getFirst());
         return Optional.of(Words.client(client.id()) + " has sent no "
                 + (client.lastSeen().timeMs() <= fault.timestampMs() ? "request" : "fetch") + " since "
                 + fault.subject() + " " + OUTAGES.get(actionOf(fault))

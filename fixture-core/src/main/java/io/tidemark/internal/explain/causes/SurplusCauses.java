@@ -67,7 +67,7 @@ final class SurplusCauses {
             List<Delivery> all = repeated.isEmpty()
                     ? List.of()
                     : sent.stream()
-                            .filter(each -> each.covers(repeated.get(0).offset()))
+                            .filter(each -> each.covers(repeated.getFirst().offset()))
                             .toList();
             // A rebalance repeats a delivery, which explains a surplus. Only a consumer that keeps asking again
             // explains a lack.
@@ -82,12 +82,12 @@ final class SurplusCauses {
                             || kind == Symptom.Kind.EXCESS
                             || (kind == Symptom.Kind.OTHER
                                     && !logged.hasPassed(
-                                            again.partition(), repeated.get(0).offset())))) {
+                                            again.partition(), repeated.getFirst().offset())))) {
                 return Optional.of(new Cause(
                                 isStuck ? Cause.Weight.HARM : Cause.Weight.UNUSUAL,
                                 again.when(),
                                 Words.of(repeated) + " at offset "
-                                        + repeated.get(0).offset() + " of " + again.partition()
+                                        + repeated.getFirst().offset() + " of " + again.partition()
                                         + " was sent " + (all.size() == 2 ? "twice" : all.size() + " times") + " to "
                                         + readerOf(again) + ": " + reasonOf(sent.get(i - 1), again))
                         .in(again.partition().topic()));
@@ -204,11 +204,11 @@ final class SurplusCauses {
     Stream<Cause> severalGroups() {
         return logsWhoseReadersMatter().flatMap(log -> {
             List<Delivery> firsts = byReader(log).stream()
-                    .map(sent -> sent.get(0))
+                    .map(sent -> sent.getFirst())
                     .filter(first -> !recordsOf(first).isEmpty())
                     .toList();
             List<Delivery> same = firsts.stream()
-                    .filter(first -> first.fromOffset() == firsts.get(0).fromOffset())
+                    .filter(first -> first.fromOffset() == firsts.getFirst().fromOffset())
                     .toList();
             return same.stream()
                     .filter(first -> failure.symptom
@@ -219,7 +219,7 @@ final class SurplusCauses {
                     .limit(1)
                     .map(second -> Cause.hint(
                                     second.when(),
-                                    Words.of(recordsOf(second).get(0)) + " of " + log.partition()
+                                    Words.of(recordsOf(second).getFirst()) + " of " + log.partition()
                                             + " was sent to each of "
                                             + Words.listed(same.stream().map(SurplusCauses::readerOf))
                                             + ". Only consumers that subscribe with the same group.id share the records")

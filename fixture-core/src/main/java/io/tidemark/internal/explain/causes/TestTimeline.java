@@ -92,7 +92,7 @@ public final class TestTimeline {
 
     /** Returns the time of the first event in milliseconds since 1970; 0 if there is none. */
     public long startMs() {
-        return events.isEmpty() ? 0 : events.get(0).timestampMs();
+        return events.isEmpty() ? 0 : events.getFirst().timestampMs();
     }
 
     /** Returns a time as the distance from the first event, for example {@code +40 ms}. */

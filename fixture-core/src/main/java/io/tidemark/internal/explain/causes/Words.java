@@ -41,13 +41,13 @@ final class Words {
     }
 
     static String of(List<ReplicaRecord> records) {
-        return of(records.get(0)) + more(records.size() - 1);
+        return of(records.getFirst()) + more(records.size() - 1);
     }
 
     static String of(Write write) {
         List<ReplicaRecord> records = write.records();
         int count = write.batch().recordCount();
-        return records.isEmpty() ? "A batch of " + count(count, "record") : of(records.get(0)) + more(count - 1);
+        return records.isEmpty() ? "A batch of " + count(count, "record") : of(records.getFirst()) + more(count - 1);
     }
 
     private static String more(long count) {

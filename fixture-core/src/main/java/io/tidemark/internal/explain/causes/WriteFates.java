@@ -113,7 +113,7 @@ final class WriteFates {
         List<ReplicaRecord> sent = write.records();
         return record -> sent.isEmpty()
                 ? record.timestampMs() >= write.batch().baseTimestamp()
-                : Facts.contentOf(record).equals(Facts.contentOf(sent.get(0)));
+                : Facts.contentOf(record).equals(Facts.contentOf(sent.getFirst()));
     }
 
     /** Returns the first record of an acknowledged write, if the log still has it. */

@@ -166,7 +166,7 @@ final class EvidenceChart {
         ChartLabels ids = new ChartLabels(spans.keySet(), LONGEST_ID);
         int y = top;
         for (List<Span> row : rows) {
-            String id = row.get(0).transactionalId();
+            String id = row.getFirst().transactionalId();
             svg.text(0, y + 10, Svg.ORANGE, ids.shortened(id));
             for (Span span : row) {
                 double from = x(span.from().timestampMs());

@@ -73,7 +73,7 @@ public final class EvidenceViews {
         for (PartitionState partition : partitions) {
             boolean isChosen = partition.name().equals(chosenName);
             for (ReplicaState replica : partition.replicas()) {
-                if (replica.brokerId() == partition.replicas().get(0).brokerId()) {
+                if (replica.brokerId() == partition.replicas().getFirst().brokerId()) {
                     table.row(isChosen ? "first chosen" : "first")
                             .text(partition.name() + (partition.leader().isEmpty() ? ", no leader" : ""))
                             .values(partition.leaderEpoch());

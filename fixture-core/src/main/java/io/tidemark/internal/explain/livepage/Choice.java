@@ -22,7 +22,7 @@ record Choice(ClusterView view, List<PartitionState> all, String name) {
                 .filter(partition -> !partition.topic().startsWith("__"))
                 .toList();
         return new Choice(
-                view, all, asked.isEmpty() && !all.isEmpty() ? all.get(0).name() : asked);
+                view, all, asked.isEmpty() && !all.isEmpty() ? all.getFirst().name() : asked);
     }
 
     /** Returns false if no node tells which partitions exist. */

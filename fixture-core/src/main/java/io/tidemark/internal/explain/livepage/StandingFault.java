@@ -71,7 +71,7 @@ record StandingFault(
     }
 
     private static StandingFault of(LinkFault fault, List<LinkScope> scopes) {
-        LinkScope first = scopes.get(0);
+        LinkScope first = scopes.getFirst();
         Kind kind = Kind.OTHER;
         Set<Integer> nodeIds = Set.of();
         if (first.purpose().isEmpty()) {

@@ -114,7 +114,7 @@ final class TransactionControls {
 
     /** Writes one record with one producer epoch. So no retry can write it twice, or begin a second transaction. */
     private void open(Selection written) {
-        PartitionState state = written.in(running.view()).get(0);
+        PartitionState state = written.in(running.view()).getFirst();
         TopicPartition partition = new TopicPartition(state.topic(), state.partition());
         List<String> value = List.of(values.get());
         TransactionalProducer producer = outlastingFaults(

@@ -27,7 +27,7 @@ public record TransactionCleanup(ClusterNodes nodes) {
         await("The transaction of " + transactionalId, () -> !requests.describe(transactionalId)
                 .response()
                 .transactionStates()
-                .get(0)
+                .getFirst()
                 .transactionState()
                 .startsWith("Prepare"));
     }

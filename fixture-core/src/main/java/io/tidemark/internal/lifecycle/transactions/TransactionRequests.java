@@ -111,7 +111,7 @@ public final class TransactionRequests {
                 new DescribeTransactionsRequest().setTransactionalIds(List.of(transactionalId)),
                 DescribeTransactionsResponse.class,
                 response ->
-                        ErrorCode.forCode(response.transactionStates().get(0).errorCode()),
+                        ErrorCode.forCode(response.transactionStates().getFirst().errorCode()),
                 "describe");
     }
 
@@ -197,7 +197,7 @@ public final class TransactionRequests {
     void sendOffset(TxnOffsetCommitRequest commit, String task) {
         commit.topics().forEach(topic -> topic.setTopicId(topicId(topic.name())));
         Function<TxnOffsetCommitResponse, ErrorCode> error = response ->
-                ErrorCode.forCode(response.topics().get(0).partitions().get(0).errorCode());
+                ErrorCode.forCode(response.topics().getFirst().partitions().getFirst().errorCode());
         Answer<TxnOffsetCommitResponse> answer = until(
                 () -> coordinatorNow(InternalTopics.CONSUMER_OFFSETS, GROUP_KEY, commit.groupId()),
                 () -> commit,
@@ -219,9 +219,9 @@ public final class TransactionRequests {
                 partition,
                 () -> request,
                 DescribeConfigsResponse.class,
-                response -> ErrorCode.forCode(response.results().get(0).errorCode()),
+                response -> ErrorCode.forCode(response.results().getFirst().errorCode()),
                 "produce to " + partition);
-        return answer.response().results().get(0).configs().stream()
+        return answer.response().results().getFirst().configs().stream()
                 .anyMatch(config -> String.valueOf(config.value()).contains("compact"));
     }
 
@@ -258,7 +258,7 @@ public final class TransactionRequests {
     }
 
     private static ProduceResponse.PartitionProduceResponse answerOf(ProduceResponse response) {
-        return response.responses().get(0).partitionResponses().get(0);
+        return response.responses().getFirst().partitionResponses().getFirst();
     }
 
     private Uuid topicId(String name) {

@@ -76,7 +76,7 @@ final class CoordinatorBook {
             owners.add(
                     find.coordinatorKeys().isEmpty()
                             ? find.key()
-                            : find.coordinatorKeys().get(0));
+                            : find.coordinatorKeys().getFirst());
         } else if (call.api() == ApiKey.ADD_OFFSETS_TO_TXN && request instanceof AddOffsetsToTxnRequest add) {
             owners.add(add.transactionalId());
         }
@@ -112,7 +112,7 @@ final class CoordinatorBook {
                     call,
                     Milestone.Type.LEFT,
                     owner,
-                    leave.members().isEmpty() ? null : leave.members().get(0).reason());
+                    leave.members().isEmpty() ? null : leave.members().getFirst().reason());
         } else if (call.api() == ApiKey.END_TXN && request instanceof EndTxnRequest end) {
             return end.committed() ? Milestone.Type.COMMITTED : Milestone.Type.ABORTED;
         } else if (call.api() == ApiKey.INIT_PRODUCER_ID
@@ -194,7 +194,7 @@ final class CoordinatorBook {
                     owner,
                     find.coordinators().isEmpty()
                             ? find.errorCode()
-                            : find.coordinators().get(0).errorCode(),
+                            : find.coordinators().getFirst().errorCode(),
                     null);
         } else if (call.api() == ApiKey.SASL_HANDSHAKE && answer instanceof SaslHandshakeResponse handshake) {
             return call.succeeds(owner, handshake.errorCode(), null);

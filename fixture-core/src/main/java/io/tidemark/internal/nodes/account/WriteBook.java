@@ -46,7 +46,7 @@ final class WriteBook {
             TopicPartition partition = call.partition(topic.name(), topic.topicId(), result.index());
             String message = result.recordErrors().isEmpty()
                     ? result.errorMessage()
-                    : result.recordErrors().get(0).batchIndexErrorMessage();
+                    : result.recordErrors().getFirst().batchIndexErrorMessage();
             long offset = call.succeeds(partition, result.errorCode(), message) ? result.baseOffset() : -1;
             Long id = unanswered.remove(call.connection(partition));
             if (id != null) {

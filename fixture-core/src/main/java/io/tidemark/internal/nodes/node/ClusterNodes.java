@@ -177,7 +177,7 @@ public final class ClusterNodes implements HaltCheck {
 
     public Node controller() {
         List<Integer> ids = voterIds.get();
-        return node(ids.size() == 1 ? ids.get(0) : Readiness.awaitController(this, ids, timeout.toMillis()));
+        return node(ids.size() == 1 ? ids.getFirst() : Readiness.awaitController(this, ids, timeout.toMillis()));
     }
 
     /**

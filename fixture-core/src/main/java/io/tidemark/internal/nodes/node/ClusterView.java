@@ -191,7 +191,7 @@ public final class ClusterView {
         if (image == null || registration == null) {
             return null;
         }
-        return states(image, Map.of(partition, registration)).get(0);
+        return states(image, Map.of(partition, registration)).getFirst();
     }
 
     /** Returns the partition with a name such as {@code orders-0}; null if there is none, or no node answered. */

@@ -62,7 +62,7 @@ public final class Failover {
     public void afterElections(List<PartitionState> elected) {
         Predicate<ClusterView> areKnown = view -> elected.stream().allMatch(state -> isKnown(state, view));
         if (elected.size() == 1) {
-            PartitionState only = elected.get(0);
+            PartitionState only = elected.getFirst();
             await(only.name(), new TakeSnapshot(only.topic(), only.partition()), areKnown);
         } else {
             await("cluster", new TakeSnapshot(), areKnown);

@@ -103,7 +103,7 @@ final class KafkaAuthorizer implements AuthorizerPlugin {
         return PluginCalls.call(authorizer, () -> {
             ResourcePattern resource = new ResourcePattern(typeOf(type), name, PatternType.LITERAL);
             Action action = new Action(operationOf(operation), resource, 1, true, isRequested);
-            return authorizer.authorize(contextOf(client), List.of(action)).get(0) == AuthorizationResult.ALLOWED;
+            return authorizer.authorize(contextOf(client), List.of(action)).getFirst() == AuthorizationResult.ALLOWED;
         });
     }
 

@@ -37,7 +37,7 @@ final class KafkaPolicies {
         List<List<Integer>> replicas = topic.replicas();
         if (!topic.hasExplicitReplicas()) {
             return new CreateTopicPolicy.RequestMetadata(
-                    topic.name(), replicas.size(), (short) replicas.get(0).size(), null, topic.configs());
+                    topic.name(), replicas.size(), (short) replicas.getFirst().size(), null, topic.configs());
         }
         Map<Integer, List<Integer>> byPartition = new TreeMap<>();
         replicas.forEach(brokers -> byPartition.put(byPartition.size(), List.copyOf(brokers)));

@@ -150,7 +150,7 @@ public final class ShareGroupInspection {
         List<DescribeShareGroupOffsetsResponseTopic> topics = response.groups().stream()
                 .flatMap(found -> found.topics().stream())
                 .toList();
-        ClusterView view = topics.size() == 1 ? nodes.view(topics.get(0).topicName(), -1) : nodes.view();
+        ClusterView view = topics.size() == 1 ? nodes.view(topics.getFirst().topicName(), -1) : nodes.view();
         SortedMap<String, SharePartitionState> partitions = new TreeMap<>();
         for (DescribeShareGroupOffsetsResponseTopic topic : topics) {
             Map<Integer, List<InFlight>> stored = stored(view, topic);

@@ -70,7 +70,7 @@ public record TierInspection(Node broker, TopicPartition partition) {
             return List.of();
         }
         long next = Math.max(fromOffset, tiers.logStartOffset());
-        while (next < tiers.localBaseOffsets().get(0)) {
+        while (next < tiers.localBaseOffsets().getFirst()) {
             Optional<ByteBuffer> read;
             try {
                 read = CoordinatorRequests.command(

@@ -65,9 +65,9 @@ public final class TransactionInspection {
                     broker,
                     new DescribeTransactionsRequest().setTransactionalIds(List.of(transactionalId)),
                     DescribeTransactionsResponse.class);
-            if (response != null && response.transactionStates().get(0).errorCode() == ErrorCode.NONE.code()) {
+            if (response != null && response.transactionStates().getFirst().errorCode() == ErrorCode.NONE.code()) {
                 return Optional.of(
-                        snapshot(broker.id(), response.transactionStates().get(0)));
+                        snapshot(broker.id(), response.transactionStates().getFirst()));
             }
         }
         return Optional.empty();

@@ -116,7 +116,7 @@ record OpenSends(LocalClients local, ProofScope scope, Predicate<String> matters
     }
 
     private boolean isWrittenByApplication(String topic) {
-        return matters.test(topic) && !topic.equals(scope.inputs().get(0));
+        return matters.test(topic) && !topic.equals(scope.inputs().getFirst());
     }
 
     private List<Obstacle> refused(Account account) {

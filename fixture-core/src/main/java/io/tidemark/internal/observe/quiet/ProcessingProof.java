@@ -222,7 +222,7 @@ public final class ProcessingProof {
             String names = String.join(" or ", scope.inputs());
             open.add(new Obstacle(
                     Kind.NO_INPUT,
-                    scope.inputs().get(0),
+                    scope.inputs().getFirst(),
                     isLost
                             ? "the records that were written to " + names
                                     + " are no longer there, so nothing shows that the application was put to the test"

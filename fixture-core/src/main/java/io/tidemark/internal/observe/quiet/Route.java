@@ -69,7 +69,7 @@ final class Route {
             // The first write of the input may be among those that the account has dropped, or one of the fixture
             // itself.
             boolean isComplete = (account.hasAllWrites()
-                            || !counts.test(account.writes().get(0).when()))
+                            || !counts.test(account.writes().getFirst().when()))
                     && of(scope.inputs()).stream().allMatch(this::hasWriteOfFirstRecord);
             isAfterInput = inputs.stream()
                     .map(Write::when)
@@ -164,7 +164,7 @@ final class Route {
         }
         if (!isReady(partition)) {
             return account.hasAllWrites()
-                            || !isAfterInput().test(account.writes().get(0).when())
+                            || !isAfterInput().test(account.writes().getFirst().when())
                     ? Weight.LEFT_OVER
                     : Weight.BETWEEN;
         }

@@ -127,7 +127,7 @@ public final class RecordedInstant {
                     lost + " of its " + highWatermark
                             + " offsets were deleted, compacted or lost before the recording ended");
         }
-        long baseOffset = batches.isEmpty() ? highWatermark : batches.get(0).baseOffset();
+        long baseOffset = batches.isEmpty() ? highWatermark : batches.getFirst().baseOffset();
         endOffsets.put(name, batches.isEmpty() ? baseOffset : batches.getLast().nextOffset());
         for (int brokerId : partition.replicas()) {
             Path folder = Files.createDirectory(

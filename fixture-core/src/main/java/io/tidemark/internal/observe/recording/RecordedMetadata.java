@@ -39,7 +39,7 @@ record RecordedMetadata(MetadataImage image, Map<Uuid, Long> createdMs) {
         if (batches.isEmpty()) {
             throw RecordingFile.damaged(RecordingFile.METADATA, "it is empty");
         }
-        if (batches.get(0).baseOffset() != 0) {
+        if (batches.getFirst().baseOffset() != 0) {
             throw new IOException(
                     "retention has deleted the beginning of the metadata log; raise its limits metadata.max.retention.*");
         }
@@ -108,7 +108,7 @@ record RecordedMetadata(MetadataImage image, Map<Uuid, Long> createdMs) {
     /** The recorded leader is alone in the ISR, so it is elected when it has started. The others join it. */
     private static PartitionRecord beforeItsElection(PartitionRecord partition) {
         return partition
-                .setIsr(List.of(partition.leader() < 0 ? partition.replicas().get(0) : partition.leader()))
+                .setIsr(List.of(partition.leader() < 0 ? partition.replicas().getFirst() : partition.leader()))
                 .setLeader(-1)
                 .setEligibleLeaderReplicas(null)
                 .setLastKnownElr(null)

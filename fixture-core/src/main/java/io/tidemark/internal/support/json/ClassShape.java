@@ -259,7 +259,7 @@ final class ClassShape {
                 Stream.concat(deserializer.list("properties").stream(), deserializer.list("creatorProperties").stream())
                         .filter(property -> !property.test("isIgnorable"))
                         .map(property -> propertyOf(property, config))
-                        .filter(property -> property(property.names().get(0)).isEmpty())
+                        .filter(property -> property(property.names().getFirst()).isEmpty())
                         .forEachOrdered(this::add);
                 if (deserializer.has("isCaseInsensitive") && deserializer.test("isCaseInsensitive")) {
                     byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -292,7 +292,7 @@ final class ClassShape {
             JacksonObject unwrapped = new JacksonObject(annotation);
             if (unwrapped.is("JsonUnwrapped") && unwrapped.test("enabled") && field.getType() != raw) {
                 for (Property inner : of(mapper, field.getType()).properties()) {
-                    String name = unwrapped.text("prefix") + inner.names().get(0) + unwrapped.text("suffix");
+                    String name = unwrapped.text("prefix") + inner.names().getFirst() + unwrapped.text("suffix");
                     add(new Property(List.of(name), inner.isCreated(), inner.shape()));
                 }
             }
@@ -324,11 +324,11 @@ final class ClassShape {
         if (inclusion.equals("WRAPPER_OBJECT")
                 && form instanceof JsonObject object
                 && object.fields().size() == 1) {
-            return subtype(ids, object.fields().get(0).getKey(), "object", inner -> inner.wrappedIn(Kind.MAP));
+            return subtype(ids, object.fields().getFirst().getKey(), "object", inner -> inner.wrappedIn(Kind.MAP));
         }
         if (form instanceof JsonArray array
                 && array.elements().size() == 2
-                && array.elements().get(0) instanceof JsonString id) {
+                && array.elements().getFirst() instanceof JsonString id) {
             return subtype(ids, id.text(), "array", inner -> inner.wrappedIn(Kind.LIST));
         }
         return subtype(ids, null, "default", inner -> inner);

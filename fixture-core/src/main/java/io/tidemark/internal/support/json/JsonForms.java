@@ -59,13 +59,13 @@ public final class JsonForms {
     }
 
     private static boolean isMap(JsonObject meant) {
-        return meant.fields().size() == 1 && meant.fields().get(0).getKey().equals(MAP);
+        return meant.fields().size() == 1 && meant.fields().getFirst().getKey().equals(MAP);
     }
 
     private static JsonValue unwrapped(JsonValue meant) {
         if (meant instanceof JsonObject object) {
             return changed(
-                    isMap(object) && object.fields().get(0).getValue() instanceof JsonObject map ? map : object,
+                    isMap(object) && object.fields().getFirst().getValue() instanceof JsonObject map ? map : object,
                     (name, value) -> unwrapped(value));
         }
         return meant instanceof JsonArray array

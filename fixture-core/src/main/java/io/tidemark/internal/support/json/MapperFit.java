@@ -177,7 +177,7 @@ final class MapperFit {
     private static boolean isLost(Map.Entry<String, JsonValue> field, Property property) {
         JsonValue value = field.getValue();
         // A primitive or a field with an initial value may be empty already.
-        return stemOf(field.getKey()).equals(stemOf(property.names().get(0)))
+        return stemOf(field.getKey()).equals(stemOf(property.names().getFirst()))
                 && !isAbsent(value)
                 && (!isEmpty(value)
                         || (property.isCreated() && !property.shape().raw().isPrimitive()));

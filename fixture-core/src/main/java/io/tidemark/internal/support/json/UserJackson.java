@@ -181,7 +181,7 @@ public final class UserJackson {
                             + " com.fasterxml.jackson.core:jackson-databind. Without Jackson, compare the JSON with jsonValues(),"
                             + " or pass your own deserializer: records(RecordDeserializer.of(key, value))");
         }
-        return create(type, versions.get(0));
+        return create(type, versions.getFirst());
     }
 
     private static UserJackson create(Class<?> type, String jackson) {

@@ -110,14 +110,14 @@ record ContextSerdes(ConfigurableApplicationContext context) implements Applicat
                     + sources.stream().map(FactorySerde::className).distinct().toList());
         }
         List<String> best = candidates.stream()
-                .filter(one -> one.fit() == candidates.get(0).fit())
+                .filter(one -> one.fit() == candidates.getFirst().fit())
                 .map(one -> one.serdeClass().getName())
                 .distinct()
                 .toList();
         if (best.size() > 1) {
             throw new IllegalArgumentException("The application has more than one " + wanted + ": " + best);
         }
-        return candidates.get(0);
+        return candidates.getFirst();
     }
 
     private @Nullable Candidate candidate(FactorySerde source, Class<?> role, Class<?> type) {

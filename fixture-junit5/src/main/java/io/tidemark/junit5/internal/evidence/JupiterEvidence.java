@@ -62,7 +62,7 @@ public final class JupiterEvidence {
             }
         }
         boolean isAlone = !isInvocation && (method == null || !isOverloaded(method));
-        return EvidenceName.of(classes.get(0), test.toString(), isAlone, context.getUniqueId());
+        return EvidenceName.of(classes.getFirst(), test.toString(), isAlone, context.getUniqueId());
     }
 
     /**

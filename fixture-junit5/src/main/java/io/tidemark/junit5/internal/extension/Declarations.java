@@ -123,7 +123,7 @@ final class Declarations {
         if (field.getType() != Cluster.class) {
             throw wrongType(place, field.getType());
         }
-        return ClusterDeclaration.of(annotations.get(0), place, field.getName(), false);
+        return ClusterDeclaration.of(annotations.getFirst(), place, field.getName(), false);
     }
 
     /** Returns the clusters of all {@link ClusterExtension} fields, those of superclasses first. */

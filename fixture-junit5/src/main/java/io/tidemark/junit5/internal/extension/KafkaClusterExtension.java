@@ -172,7 +172,7 @@ public final class KafkaClusterExtension
             Injection.requireOneAnnotation(point);
             Object value = isDeclaration(point)
                     ? scope.declare(Declarations.ofParameter(parameterContext.getParameter())
-                            .get(0))
+                            .getFirst())
                     : injection(context).valueOf(point, scope);
             if (parameterContext.getDeclaringExecutable() instanceof Constructor) {
                 scope.constructorArguments().add(point, value);

@@ -102,7 +102,7 @@ final class SpringWithoutModule {
         scope.closeLater(() -> {
             LOG.warn(
                     "The Spring context of {} is closed with its cluster. {}",
-                    first.get(0).getName(),
+                    first.getFirst().getName(),
                     SpringContexts.ADVICE);
             SpringContexts.discard(ending.classes(), scope.ownClusters());
         });

@@ -111,7 +111,7 @@ final class LinkReport {
 
     /** Returns the bytes of an answer, with one byte in place of the records of each file, which are not read. */
     private static ByteBuf withoutFiles(OutboundFrame answer, boolean isFlexible) {
-        if (answer.parts().size() == 1 && answer.parts().get(0) instanceof OutboundFrame.Bytes only) {
+        if (answer.parts().size() == 1 && answer.parts().getFirst() instanceof OutboundFrame.Bytes only) {
             return only.buffer().slice();
         }
         ByteBuf all = Unpooled.buffer();

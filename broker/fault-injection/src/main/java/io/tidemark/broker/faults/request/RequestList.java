@@ -23,7 +23,7 @@ record RequestList(String name, List<?> items, Class<?> elementType) {
     static List<RequestList> of(List<Object> asked, Field answerList) {
         List<RequestList> all = new ArrayList<>();
         // The innermost struct contains the lists in question; outer ones only provide names.
-        collect(asked.get(0), all);
+        collect(asked.getFirst(), all);
         List<RequestList> same = all.stream()
                 .filter(list -> list.name().equals(answerList.name()))
                 .toList();

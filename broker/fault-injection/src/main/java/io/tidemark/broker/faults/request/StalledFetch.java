@@ -113,7 +113,7 @@ final class StalledFetch {
             lacksNothing = true;
             loop.schedule(FRESH_MS, () -> lacksNothing = false);
         } else {
-            missingOffset = batches.get(0).lastOffset();
+            missingOffset = batches.getFirst().lastOffset();
         }
     }
 }

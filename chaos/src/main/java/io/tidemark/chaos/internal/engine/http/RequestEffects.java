@@ -44,7 +44,7 @@ public final class RequestEffects {
 
     /** Returns the first request with the key of one that repeats or shares it. */
     public AnsweredRequest firstWithKeyOf(AnsweredRequest repeat) {
-        return earlierWithKeyOf(repeat).get(0);
+        return earlierWithKeyOf(repeat).getFirst();
     }
 
     /** A service may keep its keys for each path or for each kind of request, so either counts. */

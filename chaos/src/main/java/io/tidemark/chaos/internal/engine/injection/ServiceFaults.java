@@ -125,7 +125,7 @@ final class ServiceFaults {
         injector.waits.until(
                 injector.stretched(Timing.REBALANCE),
                 () -> injector.workload.isAllOut() && injector.traffic.isAtRest());
-        InstanceActivity instance = injector.traffic.of(profile.instances().get(0));
+        InstanceActivity instance = injector.traffic.of(profile.instances().getFirst());
         instance.forgetInput();
         injector.traffic.gateways().run(injector.prefetches::begin);
         instance.disturb((exchange, steps) -> {

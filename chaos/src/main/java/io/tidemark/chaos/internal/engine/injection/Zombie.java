@@ -45,7 +45,7 @@ final class Zombie {
                 : List.of();
         // In an unknown protocol, the first request may be the check for a duplicate, and a later one the write.
         Stream<Step> outputs = writes.stream()
-                .filter(step -> step.equals(writes.get(0))
+                .filter(step -> step.equals(writes.getFirst())
                         || (step.isToService() && cycle.opaque().contains(step)));
         return cycle.has(Role.COMMIT) ? Stream.concat(cycle.with(Role.COMMIT), outputs) : cycle.atWork();
     }

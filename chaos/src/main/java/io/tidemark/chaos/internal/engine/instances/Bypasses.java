@@ -259,7 +259,7 @@ public final class Bypasses implements RunScope.Part {
 
     private Question question(String target, List<Bypass> found) {
         // The count lets an answer cover no service that is added later.
-        String ports = found.get(0).server().port() < FIRST_FREE_PORT
+        String ports = found.getFirst().server().port() < FIRST_FREE_PORT
                 ? ""
                 : found.size() == 1 ? "a port of " : found.size() + " ports of ";
         return new Question(

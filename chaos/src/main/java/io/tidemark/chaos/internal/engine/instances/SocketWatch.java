@@ -396,7 +396,7 @@ public final class SocketWatch implements AutoCloseable {
     }
 
     private Instant firstStart() {
-        return isOfFramework || instances.isEmpty() ? since : instances.get(0).created;
+        return isOfFramework || instances.isEmpty() ? since : instances.getFirst().created;
     }
 
     private boolean hasInputAt(Instant time) {

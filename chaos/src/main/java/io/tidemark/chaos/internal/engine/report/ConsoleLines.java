@@ -86,7 +86,7 @@ public final class ConsoleLines {
 
     /** Aligns the columns of a table. It shortens the first column if the others leave too little room. */
     public static List<String> table(List<List<String>> rows) {
-        int[] widths = IntStream.range(0, rows.isEmpty() ? 0 : rows.get(0).size())
+        int[] widths = IntStream.range(0, rows.isEmpty() ? 0 : rows.getFirst().size())
                 .map(column -> rows.stream()
                         .mapToInt(row -> row.get(column).length())
                         .max()

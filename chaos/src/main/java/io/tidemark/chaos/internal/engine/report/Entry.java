@@ -108,7 +108,7 @@ public record Entry(
 
     /** Returns what is equal for the entries of two bursts or tests that show the same mistake. */
     public Object identity() {
-        Harm worst = harms.get(0);
+        Harm worst = harms.getFirst();
         return List.of(
                 isDoubt,
                 harms.stream()

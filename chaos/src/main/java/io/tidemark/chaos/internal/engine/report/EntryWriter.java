@@ -107,7 +107,7 @@ public record EntryWriter(Report report, Redaction shown) {
         String names = places.size() > MAX_NAMES
                 ? places.size() + " places"
                 : String.join(" and ", places.stream().map(Target::toString).toList());
-        String writes = (places.size() > 1 ? "Writes to " + names : oneWrite(places.get(0)))
+        String writes = (places.size() > 1 ? "Writes to " + names : oneWrite(places.getFirst()))
                 + (worst.isDoubt() ? " may be" : places.size() > 1 ? " are" : " is");
         return switch (worst.guarantee()) {
             case LOST -> writes + (worst.damage() == Damage.UNPROCESSED ? " missing" : " lost");

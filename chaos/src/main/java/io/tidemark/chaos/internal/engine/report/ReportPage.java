@@ -41,7 +41,7 @@ public final class ReportPage {
                 test,
                 view,
                 entry -> entry.mistake()
-                        .map(one -> evidence(one, entry == view.entries().get(0)))
+                        .map(one -> evidence(one, entry == view.entries().getFirst()))
                         .orElse(""),
                 runs.stream().map(this::trials).collect(Collectors.joining())
                         + (logs.isEmpty() ? "" : Html.folded("The logs of the application", withLogs(logs.keySet()))));

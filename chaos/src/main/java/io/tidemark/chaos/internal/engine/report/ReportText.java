@@ -140,9 +140,9 @@ public final class ReportText {
         Map<String, List<Gap>> byError = report.gaps(Gap.Kind.ENDED).stream()
                 .collect(Collectors.groupingBy(Gap::why, LinkedHashMap::new, Collectors.toList()));
         return byError.values().stream()
-                .map(same -> same.get(0).what()
+                .map(same -> same.getFirst().what()
                         + (same.size() == 1 ? "" : " (the first of several such ends)")
-                        + ". " + same.get(0).why())
+                        + ". " + same.getFirst().why())
                 .toList();
     }
 

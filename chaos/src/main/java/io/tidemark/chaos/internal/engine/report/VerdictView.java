@@ -55,7 +55,7 @@ public final class VerdictView {
                 .toList();
         if (!left.isEmpty() && !report.violations().isEmpty()) {
             notes.add("There may be further causes. " + left.size() + (left.size() == 1 ? " trial was" : " trials were")
-                    + " left out: " + left.get(0).story());
+                    + " left out: " + left.getFirst().story());
         }
         ReportText.suspicions(report).stream().limit(MAX_SUSPICIONS).forEach(one -> notes.add("Suspected: " + one));
         if (report.violations().isEmpty() && report.questions().isEmpty()) {

@@ -226,7 +226,7 @@ public final class Coverage {
         if (!atOutput.isEmpty() && atOutput.stream().noneMatch(TrialResult::wasInjected)) {
             notShown("no fault could be injected at a request that writes the output."
                     + " The first attempt failed for this reason: "
-                    + atOutput.get(0).story());
+                    + atOutput.getFirst().story());
         }
         // A finding shows that the application was put to the test.
         List<Gap> left = gaps.stream()

@@ -33,7 +33,7 @@ public record Exhibit(List<String> input, String basis, List<String> expected, L
                 .toList();
         List<String> equal = expected.isEmpty() || actual.isEmpty()
                 ? List.of()
-                : all.get(0).stream()
+                : all.getFirst().stream()
                         .filter(line -> all.stream().allMatch(other -> other.contains(line)))
                         .toList();
         return equal.size() < LEAST_FOLDED ? List.of() : equal;

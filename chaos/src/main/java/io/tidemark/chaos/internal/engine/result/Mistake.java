@@ -37,7 +37,7 @@ public record Mistake(List<Violation> violations) {
     }
 
     public Violation first() {
-        return violations.get(0);
+        return violations.getFirst();
     }
 
     /** Returns the first violation of each kind. */

@@ -95,12 +95,12 @@ public final class DatabaseLogins {
             unrouted.add(name);
             return;
         }
-        if (found.isEmpty() || found.get(0).name().isEmpty()) {
+        if (found.isEmpty() || found.getFirst().name().isEmpty()) {
             unrouted.add(name);
             return;
         }
         Login login = byUrl(real, user, password);
-        logins.merge(found.get(0).name(), login, (earlier, later) -> user == null ? earlier : later);
+        logins.merge(found.getFirst().name(), login, (earlier, later) -> user == null ? earlier : later);
     }
 
     /** Returns a login with the URL of an application. */

@@ -78,7 +78,7 @@ public final class CodeLines {
                 }
             }
         }
-        return places.size() >= requests && Set.copyOf(places).size() == 1 ? places.get(0) : List.of();
+        return places.size() >= requests && Set.copyOf(places).size() == 1 ? places.getFirst() : List.of();
     }
 
     private static boolean isCalledBySpring(List<StackTraceElement> stack) {

@@ -173,8 +173,8 @@ final class StepReader {
                     ? Optional.empty()
                     : Optional.of(new Journal.Delivery(
                             partition,
-                            batches.get(0).baseOffset(),
-                            batches.get(0).lastOffset(),
+                            batches.getFirst().baseOffset(),
+                            batches.getFirst().lastOffset(),
                             batches.getLast().lastOffset()));
         } catch (CorruptBatchException e) {
             // A test has damaged the log. The application gets these bytes and has to deal with them.

@@ -169,7 +169,7 @@ public final class ExactlyOnceChecker {
 
     private void add(Damage kind, Input input, List<Output> outputs, String what) {
         findings.add(violation(
-                kind, input, outputs.isEmpty() ? "" : outputs.get(0).content().topic(), outputs, what));
+                kind, input, outputs.isEmpty() ? "" : outputs.getFirst().content().topic(), outputs, what));
     }
 
     private Violation violation(Damage kind, Input input, String topic, List<Output> outputs, String what) {

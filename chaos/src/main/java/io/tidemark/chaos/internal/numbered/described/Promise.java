@@ -131,7 +131,7 @@ public record Promise(
         occurrences.forEach((identity, same) -> {
             int wanted = Collections.frequency(expected, identity);
             if (wanted == 0) {
-                difference.unexpected().add(same.get(0));
+                difference.unexpected().add(same.getFirst());
             } else if (same.size() > wanted && !allowsRepeats) {
                 difference.repeated().add(same);
             }

@@ -159,7 +159,7 @@ public final class SinkProbe implements RequestDisturbance {
                                     new Action.Statement(exchange.statement()),
                                     exchange.service(),
                                     false)
-                            : steps.get(0)));
+                            : steps.getFirst()));
         }
         return true;
     }

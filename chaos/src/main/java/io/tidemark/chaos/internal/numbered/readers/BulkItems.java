@@ -41,8 +41,8 @@ record BulkItems(LongPredicate isSent) {
         return of(body).stream()
                 .anyMatch(item -> item instanceof JsonObject lines
                         && lines.fields().size() == 2
-                        && ACTIONS.contains(lines.fields().get(0).getKey())
-                        && lines.fields().get(0).getValue() instanceof JsonObject action
+                        && ACTIONS.contains(lines.fields().getFirst().getKey())
+                        && lines.fields().getFirst().getValue() instanceof JsonObject action
                         && action.fields().stream()
                                 .noneMatch(field -> field.getKey().equals("_id")));
     }
@@ -59,9 +59,9 @@ record BulkItems(LongPredicate isSent) {
             JsonValue line = rest.next();
             if (line instanceof JsonObject action
                     && action.fields().size() == 1
-                    && ACTIONS.contains(action.fields().get(0).getKey())
+                    && ACTIONS.contains(action.fields().getFirst().getKey())
                     && rest.hasNext()) {
-                items.add(new JsonObject(List.of(action.fields().get(0), Map.entry("document", rest.next()))));
+                items.add(new JsonObject(List.of(action.fields().getFirst(), Map.entry("document", rest.next()))));
             } else {
                 List<JsonValue> inner = split(line);
                 items.addAll(inner.isEmpty() ? List.of(line) : inner);
@@ -84,7 +84,7 @@ record BulkItems(LongPredicate isSent) {
                 fields.stream().filter(field -> namesAnInput(field.getValue())).toList();
         return naming.size() != 1
                 ? List.of()
-                : split(naming.get(0).getValue()).stream()
+                : split(naming.getFirst().getValue()).stream()
                         .<JsonValue>map(item -> new JsonObject(fields.stream()
                                 .map(field -> naming.contains(field) ? Map.entry(field.getKey(), item) : field)
                                 .toList()))

@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 final class RedisScan implements RedisReader.Receiver {
     private static final List<String> COLUMNS = List.of("key", "field", "value");
     private static final Comparator<List<String>> ORDER =
-            Comparator.<List<String>, String>comparing(row -> row.get(0)).thenComparing(row -> row.get(1));
+            Comparator.<List<String>, String>comparing(row -> row.getFirst()).thenComparing(row -> row.get(1));
 
     /** A new table may take so much, however much the others have taken. */
     private static final long LEAST_ROOM = 2_000;

@@ -209,7 +209,7 @@ final class SqlStore implements Store {
         Set<ObjectName> certain = reaches.values().stream()
                 .flatMap(reach -> reach.targets().stream())
                 .filter(meant -> meant.size() == 1)
-                .map(meant -> meant.get(0))
+                .map(meant -> meant.getFirst())
                 .collect(Collectors.toSet());
         return writes.stream()
                 .flatMap(sent -> {
@@ -270,14 +270,14 @@ final class SqlStore implements Store {
     /** Of tables with one name, a statement without a schema writes those that change without another cause. */
     private List<ObjectName> chosen(List<ObjectName> meant, Set<ObjectName> certain) {
         List<ObjectName> changed = meant.stream()
-                .filter(id -> hasChanged(id) && (id.equals(meant.get(0)) || !certain.contains(id)))
+                .filter(id -> hasChanged(id) && (id.equals(meant.getFirst()) || !certain.contains(id)))
                 .toList();
         return changed.isEmpty() ? meant.subList(0, 1) : changed;
     }
 
     private String gapOf(Reach reach, Set<ObjectName> ids) {
         if (!reach.missing().isEmpty()) {
-            return "the test finds no table " + reach.missing().get(0) + " with its login to " + service;
+            return "the test finds no table " + reach.missing().getFirst() + " with its login to " + service;
         }
         String ofOwn = firstGap(ids.stream());
         if (!ofOwn.isEmpty() || !reach.isWide() || catalog == null) {

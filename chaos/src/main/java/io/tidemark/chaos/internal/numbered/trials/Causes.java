@@ -39,7 +39,7 @@ public record Causes(RunState run) {
     }
 
     public Symptoms symptomsOf(Violation violation) {
-        return Symptoms.of(violation, run.application.cycles().get(0));
+        return Symptoms.of(violation, run.application.cycles().getFirst());
     }
 
     /** Returns the cause of a violation that has appeared apart from the faults of the trials. */

@@ -163,7 +163,7 @@ public abstract class PromiseCheck implements OutputCheck {
                             + numbers.stream().limit(MOST_NUMBERS).toList()
                             + (numbers.size() > MOST_NUMBERS ? " and more" : ""));
         }
-        String topic = one.topic().isEmpty() && !topics.isEmpty() ? topics.get(0) : one.topic();
+        String topic = one.topic().isEmpty() && !topics.isEmpty() ? topics.getFirst() : one.topic();
         return new Violation(one.damage(), one.number(), one.key(), topic, one.what(), places, one.details());
     }
 

@@ -29,7 +29,7 @@ record RedeliveryTrial(RunState run) {
             return true;
         }
         if (run.terms.hasSource()
-                || run.application.cycles().get(0).steps().stream().noneMatch(Step::isCommit)) {
+                || run.application.cycles().getFirst().steps().stream().noneMatch(Step::isCommit)) {
             run.coverage.notTried(
                     FaultSelection.SECOND_DELIVERY, "needs an application that commits its offsets to Kafka");
             return true;

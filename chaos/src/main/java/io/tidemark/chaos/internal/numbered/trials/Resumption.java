@@ -213,7 +213,7 @@ public final class Resumption {
                 .filter(harm ->
                         harm.violations().stream().noneMatch(one -> one.isOfOneInput() && wrong.contains(one.number())))
                 .forEach(harm ->
-                        run.coverage.cameLate(harm.violations().get(0).cause().trial()));
+                        run.coverage.cameLate(harm.violations().getFirst().cause().trial()));
         return all;
     }
 }

@@ -54,7 +54,7 @@ public final class Trials implements TrialLoop.RunSequence {
     public boolean run() {
         isComplete = true;
         run.supervisor.commitsAll =
-                run.application.cycles().get(0).has(WorkCycle.Trait.COMMITS_PROMPTLY) && run.backlog.isAllCommitted();
+                run.application.cycles().getFirst().has(WorkCycle.Trait.COMMITS_PROMPTLY) && run.backlog.isAllCommitted();
         runFailedFirst();
         TrialLoop.run(this);
         return isComplete;

@@ -229,7 +229,7 @@ public class TwinCheck implements OutputCheck {
                 .map(Place::name)
                 .toList();
         return new EffectViolations(
-                subject.last(), background, written.size() == 1 ? written.get(0) : "", run.terms.policy());
+                subject.last(), background, written.size() == 1 ? written.getFirst() : "", run.terms.policy());
     }
 
     private boolean isDisturbed() {

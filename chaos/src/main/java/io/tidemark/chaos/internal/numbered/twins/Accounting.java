@@ -112,7 +112,7 @@ public record Accounting(Model model, History history, Assessment assessment, Co
     }
 
     private void ask(String difference, List<Deviation> same) {
-        Deviation first = same.get(0);
+        Deviation first = same.getFirst();
         Doubt doubt = Objects.requireNonNull(first.doubt());
         long others = same.stream().map(Deviation::number).distinct().count() - 1;
         coverage.ask(new Question(

@@ -43,7 +43,7 @@ public record Baseline(
     }
 
     Snapshot first() {
-        return snapshots.get(0);
+        return snapshots.getFirst();
     }
 
     public Snapshot last() {

@@ -127,7 +127,7 @@ final class Contents {
     }
 
     private static boolean agree(List<Sample> twins, Map<Sample, List<String>> values, Times times) {
-        List<String> first = values.getOrDefault(twins.get(0), List.of());
+        List<String> first = values.getOrDefault(twins.getFirst(), List.of());
         return twins.stream().allMatch(twin -> Effect.areSame(values.getOrDefault(twin, List.of()), first, times));
     }
 

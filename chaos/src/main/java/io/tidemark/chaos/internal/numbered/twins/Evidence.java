@@ -69,7 +69,7 @@ record Evidence(Place place, Baseline baseline, Allowances allowances) {
                 .toList();
         Times times = baseline.times();
         return !written.isEmpty()
-                && written.stream().allMatch(value -> times.isTime(value) && times.areSame(value, written.get(0)));
+                && written.stream().allMatch(value -> times.isTime(value) && times.areSame(value, written.getFirst()));
     }
 
     /** Offsets and generated ids have gaps, so no input adds a fixed amount to a cursor. */

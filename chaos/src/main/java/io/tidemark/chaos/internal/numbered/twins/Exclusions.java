@@ -34,7 +34,7 @@ final class Exclusions {
                 .values()
                 .stream()
                 .filter(same -> same.size() >= Rounds.SIZE)
-                .map(same -> same.get(0))
+                .map(same -> same.getFirst())
                 .toList();
     }
 

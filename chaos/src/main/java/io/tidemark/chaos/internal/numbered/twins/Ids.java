@@ -51,8 +51,8 @@ final class Ids {
                 .filter(path -> undisturbed.stream()
                                 .map(sample -> sample.fields().getOrDefault(path, List.of()))
                                 .filter(values -> values.size() == 1
-                                        && values.get(0).length() >= SHORTEST_ID
-                                        && !times.isTime(values.get(0)))
+                                        && values.getFirst().length() >= SHORTEST_ID
+                                        && !times.isTime(values.getFirst()))
                                 .distinct()
                                 .count()
                         == undisturbed.size())
@@ -122,7 +122,7 @@ final class Ids {
     Set<Long> numbersIn(Effect effect, List<String> links) {
         Found last = found.get(effect);
         if (last == null || !last.links().equals(links)) {
-            List<String> likeliest = links.isEmpty() ? List.of() : effect.valuesAt(links.get(0));
+            List<String> likeliest = links.isEmpty() ? List.of() : effect.valuesAt(links.getFirst());
             last = new Found(
                     links,
                     links.stream()

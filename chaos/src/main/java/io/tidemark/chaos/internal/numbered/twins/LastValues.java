@@ -61,7 +61,7 @@ record LastValues(Place place, List<Effect> afterSingle, List<Effect> afterRound
         Evidence evidence = new Evidence(place, baseline, allowances);
         return rule
                 .flatMap(Rule::inputs)
-                .map(inputs -> inputs.twinOf(baseline.samples().get(0))
+                .map(inputs -> inputs.twinOf(baseline.samples().getFirst())
                                 .filter(twin -> !twin.effects().isEmpty())
                                 .isPresent()
                         ? List.<String>of()
@@ -82,7 +82,7 @@ record LastValues(Place place, List<Effect> afterSingle, List<Effect> afterRound
         if (baseline.singles().isEmpty() || !mayBeIn(place, rule, baseline, allowances)) {
             return Optional.empty();
         }
-        Snapshot alone = baseline.singles().get(0).alone();
+        Snapshot alone = baseline.singles().getFirst().alone();
         long number = lastOf(alone).number();
         List<String> fields = fieldsOf(place, rule, baseline, allowances).stream()
                 .filter(field -> {
@@ -92,8 +92,8 @@ record LastValues(Place place, List<Effect> afterSingle, List<Effect> afterRound
                     return changes.size() == 1 && !changes.contains(Set.<Effect>of());
                 })
                 .toList();
-        List<Effect> afterSingle = List.copyOf(changesOf(baseline.singles().get(0), baseline, place, fields, ids));
-        Set<Effect> afterRound = rowsOf(baseline.singles().get(0).completed().stateOf(place), fields, ids, number);
+        List<Effect> afterSingle = List.copyOf(changesOf(baseline.singles().getFirst(), baseline, place, fields, ids));
+        Set<Effect> afterRound = rowsOf(baseline.singles().getFirst().completed().stateOf(place), fields, ids, number);
         afterRound.removeAll(rowsOf(alone.stateOf(place), fields, ids, number));
         afterRound.removeIf(
                 row -> afterSingle.stream().noneMatch(changed -> changed.key().equals(row.key())));
@@ -149,7 +149,7 @@ record LastValues(Place place, List<Effect> afterSingle, List<Effect> afterRound
     }
 
     Set<String> fields() {
-        return afterSingle.get(0).fields().keySet();
+        return afterSingle.getFirst().fields().keySet();
     }
 
     Optional<Deviation> compareSingle(Snapshot now, Sample single, Ids ids) {

@@ -140,10 +140,10 @@ final class Outcomes {
         List<Deviation> replies = own.stream()
                 .filter(one -> one.damage() == Damage.UNEXPECTED && !one.mayBeNoise())
                 .toList();
-        String place = replies.isEmpty() ? "" : replies.get(0).place().name();
+        String place = replies.isEmpty() ? "" : replies.getFirst().place().name();
         List<Effect> effects = model.ruleOf(place)
                 .flatMap(Rule::inputs)
-                .map(inputs -> inputs.byInput(replies.get(0).place()).getOrDefault(sample.number(), List.of()))
+                .map(inputs -> inputs.byInput(replies.getFirst().place()).getOrDefault(sample.number(), List.of()))
                 .orElse(List.of());
         Optional<String> failure = replies.stream()
                 .filter(one -> one.isOfContent() && one.place().name().equals(place))

@@ -76,7 +76,7 @@ final class PerInput {
                     : List.of(baseline.snapshots().size() - 1)) {
                 Snapshot snapshot = baseline.snapshots().get(batch);
                 Map<Long, List<Effect>> effects = byInput(snapshot.stateOf(place));
-                List<Sample> samples = snapshot.since(baseline.snapshots().get(0));
+                List<Sample> samples = snapshot.since(baseline.snapshots().getFirst());
                 Set<Sample> current = Set.copyOf(current(samples));
                 for (Sample sample : samples) {
                     List<Effect> own = effects.getOrDefault(sample.number(), List.of());

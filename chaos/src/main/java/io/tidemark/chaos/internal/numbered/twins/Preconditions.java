@@ -108,8 +108,8 @@ public record Preconditions(Model model) {
                 .filter(twin -> !twin.effects().isEmpty())
                 .isPresent()));
         Optional<String> word = inputs.flatMap(own -> own.contents().with(Contents.Role.CONTENT).stream()
-                .filter(path -> own.twinOf(samples.get(0)).stream()
-                        .flatMap(twin -> twin.effects().get(0).valuesAt(path).stream())
+                .filter(path -> own.twinOf(samples.getFirst()).stream()
+                        .flatMap(twin -> twin.effects().getFirst().valuesAt(path).stream())
                         .anyMatch(Names::isAboutFailure))
                 .flatMap(path -> wordAt(path, own).stream())
                 .findFirst());

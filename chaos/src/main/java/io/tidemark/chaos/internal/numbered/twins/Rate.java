@@ -27,7 +27,7 @@ record Rate(String feature, double factor, boolean isExact) {
         List<Sample> first = baseline.batch(1);
         return Stream.concat(
                         Stream.of(""),
-                        gauge.field().isEmpty() ? Stream.empty() : first.get(0).fields().keySet().stream())
+                        gauge.field().isEmpty() ? Stream.empty() : first.getFirst().fields().keySet().stream())
                 .flatMap(feature -> Stream.of(true, false)
                         .map(isExact -> new Rate(
                                 feature, (values[1] - values[0]) / new Rate(feature, 1, true).of(first), isExact)))

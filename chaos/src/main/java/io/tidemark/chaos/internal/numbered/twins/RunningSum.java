@@ -50,7 +50,7 @@ record RunningSum(PerInput inputs, String field, String feature, int sign, Strin
     /** Returns those with the most accounts first. */
     private static List<RunningSum> candidates(PerInput inputs, String field, Baseline baseline) {
         List<Sample> samples = baseline.samples();
-        Set<String> paths = samples.get(0).fields().keySet();
+        Set<String> paths = samples.getFirst().fields().keySet();
         ToLongFunction<String> values = path -> samples.stream()
                 .map(sample -> valuesAt(path, sample))
                 .distinct()
@@ -150,8 +150,8 @@ record RunningSum(PerInput inputs, String field, String feature, int sign, Strin
     }
 
     private static Optional<BigDecimal> numberIn(List<String> values) {
-        return values.size() == 1 && Gauge.isNumber(values.get(0))
-                ? Optional.of(new BigDecimal(values.get(0)))
+        return values.size() == 1 && Gauge.isNumber(values.getFirst())
+                ? Optional.of(new BigDecimal(values.getFirst()))
                 : Optional.empty();
     }
 

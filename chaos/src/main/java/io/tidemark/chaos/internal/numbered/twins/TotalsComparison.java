@@ -184,7 +184,7 @@ record TotalsComparison(Totals totals, Place before, Place now, Span span, boole
         List<String> evidence = Stream.of(span.due())
                 .filter(due -> !due.isEmpty() && !gauge.field().isEmpty())
                 .map(due -> "since the value was last correct, " + due.size() + " inputs were sent, from "
-                        + due.get(0).number() + " on")
+                        + due.getFirst().number() + " on")
                 .toList();
         return new Deviation(
                 damage, now, null, gauge.field(), gauge.nameIn(now), what, evidence, false, isFinal, doubt);

@@ -121,8 +121,8 @@ final class TwinComparison {
         } else if (twin.effects().isEmpty()) {
             add(Damage.UNEXPECTED, "", count(), doubts.ofExtra());
         } else {
-            Effect usual = twin.effects().get(0);
-            String path = differences(effect, usual).get(0);
+            Effect usual = twin.effects().getFirst();
+            String path = differences(effect, usual).getFirst();
             add(
                     Damage.UNEXPECTED,
                     path,
@@ -136,7 +136,7 @@ final class TwinComparison {
             add(
                     Damage.UNEXPECTED,
                     path,
-                    left() + ", but " + describe(path, effect, twin.effects().get(0)),
+                    left() + ", but " + describe(path, effect, twin.effects().getFirst()),
                     doubts.ofValue(path, contents.mayChange(path), true));
         }
     }
@@ -148,7 +148,7 @@ final class TwinComparison {
                         contents.differences(effect, number, earlier, number).isEmpty())
                 .min(Comparator.comparing(earlier ->
                         contents.differencesOfRepeat(effect, earlier, times).size()))
-                .orElse(own.get(0));
+                .orElse(own.getFirst());
         // A batch that is sent again may have other inputs beside this one.
         List<String> differing = rule.isShared(effect) || rule.isShared(first)
                 ? List.of()

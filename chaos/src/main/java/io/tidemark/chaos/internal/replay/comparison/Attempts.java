@@ -37,7 +37,7 @@ public final class Attempts {
                 .forEach(shape -> copiesOfShapes.get(shape).add(template)));
         for (int shape = 0; shape < copiesOfShapes.size(); shape++) {
             List<Template> copies = copiesOfShapes.get(shape);
-            int least = copies.size() > 1 ? equalInputsOf(copies, replays.get(0).input()) : 1;
+            int least = copies.size() > 1 ? equalInputsOf(copies, replays.getFirst().input()) : 1;
             if (least < copies.size()) {
                 index.shapes().get(shape).forEach(template -> due.put(templates.get(template), least));
             }
@@ -76,7 +76,7 @@ public final class Attempts {
      * one has all words that it shares with them, and more.
      */
     private static int equalInputsOf(List<Template> copies, List<Effect> input) {
-        Set<String> common = wordsOf(copies.get(0).entry().fields());
+        Set<String> common = wordsOf(copies.getFirst().entry().fields());
         copies.forEach(copy -> common.retainAll(wordsOf(copy.entry().fields())));
         List<Map<String, List<String>>> contents =
                 input.stream().map(Attempts::keyAndValueOf).toList();

@@ -164,7 +164,7 @@ public final class EntryDifferences {
             changedPaths
                     .computeIfAbsent(expected.target(), first -> new TreeSet<>())
                     .addAll(paths);
-            add(template, Guarantee.CHANGED, Form.OTHER_VALUE, otherValue(paths.get(0), actual, expected));
+            add(template, Guarantee.CHANGED, Form.OTHER_VALUE, otherValue(paths.getFirst(), actual, expected));
         } else if (matching.isCertain()) {
             disagreeing.put(template, uses);
         } else {
@@ -204,7 +204,7 @@ public final class EntryDifferences {
         Target owner = changed.entry().target();
         Map<Integer, Use> dissenters = matching.dissentersOf(use);
         if (use.symbols().size() == 1
-                && !use.symbols().get(0).isTime()
+                && !use.symbols().getFirst().isTime()
                 && dissenters.keySet().stream().allMatch(index -> index > templates.indexOf(changed))) {
             dissenters.forEach((index, other) -> {
                 if (other.symbols().size() == 1 && !hasWord(surplus, owner, other)) {
@@ -341,7 +341,7 @@ public final class EntryDifferences {
             Entry second = entries.get(later);
             List<Integer> ofFirst = positionsOf(earlier);
             List<Integer> ofSecond = positionsOf(later);
-            if (later < earlier || (!mayOvertake && ofSecond.get(0) < ofFirst.get(0))) {
+            if (later < earlier || (!mayOvertake && ofSecond.getFirst() < ofFirst.getFirst())) {
                 if (pair.stream().map(templates::get).anyMatch(attempts::mayRepeat)) {
                     addDoubt(second, "comes in another order");
                 } else {

@@ -38,7 +38,7 @@ public final class Expectation {
                 .map(entries::of)
                 .toList();
         Map<Target, Set<String>> keyColumns = new HashMap<>();
-        replays.get(0).places().forEach(place -> keyColumns.put(Target.of(place), place.generated()));
+        replays.getFirst().places().forEach(place -> keyColumns.put(Target.of(place), place.generated()));
         List<Template> all = new GeneratedValues(runs, keyColumns).templates();
         for (int run = runs.size() - 1; run > 0; run--) {
             boolean isOriginal = run == replays.size();

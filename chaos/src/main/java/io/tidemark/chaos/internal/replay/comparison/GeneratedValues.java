@@ -58,7 +58,7 @@ public final class GeneratedValues {
             }
         }
         varying.values().forEach(GeneratedValues::removeCommon);
-        varying.values().removeIf(byRun -> byRun.get(0).isEmpty());
+        varying.values().removeIf(byRun -> byRun.getFirst().isEmpty());
     }
 
     private void collect(int run, Entry entry) {
@@ -84,7 +84,7 @@ public final class GeneratedValues {
 
     /** Runs that follow each other closely may share a time, although it is generated. */
     private static void removeCommon(List<Set<String>> byRun) {
-        Set<String> common = new HashSet<>(byRun.get(0));
+        Set<String> common = new HashSet<>(byRun.getFirst());
         byRun.stream().filter(words -> !words.isEmpty()).forEach(common::retainAll);
         boolean differs = byRun.stream().anyMatch(words -> !common.containsAll(words));
         if (!differs || !byRun.stream().flatMap(Set::stream).allMatch(Tokens::isTime)) {
@@ -93,7 +93,7 @@ public final class GeneratedValues {
     }
 
     public List<Template> templates() {
-        return runs.get(0).stream().map(this::templateOf).toList();
+        return runs.getFirst().stream().map(this::templateOf).toList();
     }
 
     private Template templateOf(Entry entry) {
@@ -129,7 +129,7 @@ public final class GeneratedValues {
     }
 
     private boolean varies(Slot slot, String word) {
-        return varying.containsKey(slot) && byRun(slot).get(0).contains(word);
+        return varying.containsKey(slot) && byRun(slot).getFirst().contains(word);
     }
 
     private List<Set<String>> byRun(Slot slot) {
@@ -143,7 +143,7 @@ public final class GeneratedValues {
     private boolean isNewInEachRun(Slot slot) {
         List<String> words = wordsOf(slot);
         return Set.copyOf(words).size() == words.size()
-                && words.size() > byRun(slot).get(0).size();
+                && words.size() > byRun(slot).getFirst().size();
     }
 
     /** Returns none if the word is neither an id nor a time. */
@@ -203,7 +203,7 @@ public final class GeneratedValues {
         List<Set<String>> inTurn = new ArrayList<>(byRun(slot));
         Collections.rotate(inTurn, 1);
         inTurn.removeIf(Set::isEmpty);
-        return greatestOf(inTurn.getLast()).compareTo(greatestOf(inTurn.get(0))) <= 0;
+        return greatestOf(inTurn.getLast()).compareTo(greatestOf(inTurn.getFirst())) <= 0;
     }
 
     private static BigInteger greatestOf(Set<String> numbers) {

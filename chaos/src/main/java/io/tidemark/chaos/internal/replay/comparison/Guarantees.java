@@ -75,7 +75,7 @@ public record Guarantees(Map<Target, List<Finding>> findings, Set<String> relied
                 .filter(expected.targets()::contains)
                 .forEach(topic -> all.reliedOn.add("only the last record of each key in " + topic.name()
                         + " counts, because their number varies without a fault"));
-        all.addRequests(history.undisturbed().get(0), expected, ignored);
+        all.addRequests(history.undisturbed().getFirst(), expected, ignored);
         history.trials().forEach(trial -> all.add(trial, expected));
         Set<Target> messages = new TreeSet<>();
         Stream.of(
@@ -117,7 +117,7 @@ public record Guarantees(Map<Target, List<Finding>> findings, Set<String> relied
         return switch (target.kind()) {
             case TOPIC -> met.equals(target.name());
             case REQUESTS ->
-                history.undisturbed().get(0).requests().stream()
+                history.undisturbed().getFirst().requests().stream()
                         .anyMatch(request -> request.target().equals(target) && met.equals(request.service()));
             case TABLE, OTHER -> !met.isEmpty();
         };

@@ -22,7 +22,7 @@ public final class MessageCounts {
 
     public MessageCounts(List<Outcome> replays, Set<String> ignored) {
         mostDue = Attempts.areIn(replays) ? 1 : Long.MAX_VALUE;
-        usual = new TreeMap<>(replays.get(0).messages());
+        usual = new TreeMap<>(replays.getFirst().messages());
         replays.forEach(run -> usual.entrySet().retainAll(run.messages().entrySet()));
         usual.keySet().removeIf(target -> ignored.contains(target.name()));
     }

@@ -57,7 +57,7 @@ final class RandomCodes {
         int prefixLength = lengthOfSharedWords(phrases);
         List<String> codes =
                 phrases.stream().map(phrase -> phrase.substring(prefixLength)).toList();
-        String first = codes.get(0);
+        String first = codes.getFirst();
         if (codes.stream().allMatch(code -> code.length() >= SHORTEST && Tokens.mayBeCode(code))
                 && codes.stream().skip(1).allMatch(code -> areUnrelated(first, code))
                 && !codes.stream().allMatch(code -> code.endsWith(lastWordOf(first)))) {
@@ -70,7 +70,7 @@ final class RandomCodes {
     private static int lengthOfSharedWords(List<String> phrases) {
         String shared = "";
         int length = 0;
-        for (String word : Tokens.of(phrases.get(0))) {
+        for (String word : Tokens.of(phrases.getFirst())) {
             String longer = shared + word;
             if (!phrases.stream().allMatch(phrase -> phrase.startsWith(longer))) {
                 break;

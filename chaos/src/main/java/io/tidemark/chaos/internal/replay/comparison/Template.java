@@ -66,7 +66,7 @@ public record Template(Entry entry, Map<String, List<Value>> open) {
         List<Value> values = open.get(path);
         List<String> usual = entry.valuesAt(path);
         List<String> actual = other.valuesAt(path);
-        if (usual.size() == 1 && actual.size() > 1 && Tokens.isTime(usual.get(0))) {
+        if (usual.size() == 1 && actual.size() > 1 && Tokens.isTime(usual.getFirst())) {
             actual = TimeArrays.asTimeOfDay(actual);
         }
         if (values == null || values.size() != actual.size()) {
@@ -110,7 +110,7 @@ public record Template(Entry entry, Map<String, List<Value>> open) {
 
     /** A word such as {@code null} is no other id. */
     private static boolean hasSameForm(Part variable, String token) {
-        return variable.symbols().get(0).isTime()
+        return variable.symbols().getFirst().isTime()
                 ? Tokens.isTime(token)
                 : Tokens.isNumber(token) || 2 * token.length() > variable.text().length();
     }

@@ -34,7 +34,7 @@ final class TemplateIndex {
         }
         shapes = List.copyOf(byShape.values());
         for (int shape = 0; shape < shapes.size(); shape++) {
-            Template template = templates.get(shapes.get(shape).get(0));
+            Template template = templates.get(shapes.get(shape).getFirst());
             List<String> exact = template.entry().fields().keySet().stream()
                     .filter(path -> isExact(template, path))
                     .toList();
@@ -62,7 +62,7 @@ final class TemplateIndex {
                 .map(part -> part.symbols().isEmpty()
                         ? part.text()
                         : List.of(
-                                part.symbols().get(0).isTime(),
+                                part.symbols().getFirst().isTime(),
                                 part.isCode(),
                                 part.text().length()))
                 .toList();
@@ -95,7 +95,7 @@ final class TemplateIndex {
         return byExactFields.getOrDefault(entry.target(), Map.of()).entrySet().stream()
                 .flatMap(exact -> exact.getValue().getOrDefault(valuesAt(exact.getKey(), entry), List.of()).stream())
                 .filter(shape ->
-                        templates.get(shapes.get(shape).get(0)).usesIn(entry).isPresent())
+                        templates.get(shapes.get(shape).getFirst()).usesIn(entry).isPresent())
                 .sorted(Comparator.naturalOrder())
                 .toList();
     }

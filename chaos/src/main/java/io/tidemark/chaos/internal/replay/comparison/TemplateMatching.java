@@ -218,7 +218,7 @@ public final class TemplateMatching {
         for (Use use : uses) {
             if (use.symbols().size() > 1) {
                 references.add(use);
-            } else if (!assign(use.symbols().get(0), use.value())) {
+            } else if (!assign(use.symbols().getFirst(), use.value())) {
                 return false;
             }
         }
@@ -258,7 +258,7 @@ public final class TemplateMatching {
                 .filter(template -> best[template] != NONE)
                 .forEach(template -> usesAt(template, best[template]).stream()
                         .filter(other -> !Collections.disjoint(other.symbols(), use.symbols())
-                                && !agree(use.symbols().get(0), other.value(), use.value()))
+                                && !agree(use.symbols().getFirst(), other.value(), use.value()))
                         .forEach(other -> dissenters.putIfAbsent(template, other)));
         return dissenters;
     }

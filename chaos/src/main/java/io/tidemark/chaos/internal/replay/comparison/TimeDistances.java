@@ -97,7 +97,7 @@ public final class TimeDistances {
                         && withTimes.contains(template.entry().target()))
                 .toList());
         this.replays = List.copyOf(replays);
-        this.first = replays.get(0);
+        this.first = replays.getFirst();
         for (int run = 1; run < replays.size(); run++) {
             movedIn(replays.get(run), entries.get(run)).forEach(moved -> unsteady.add(moved.field()));
         }
@@ -217,7 +217,7 @@ public final class TimeDistances {
             if (!unsteady.contains(field) && !before.isEmpty() && before.size() == after.size()) {
                 // The reading that is nearer to the run takes no offset of a zone for a period.
                 int last = before.size() - 1;
-                int reading = Distance.of(before.get(0), first).size()
+                int reading = Distance.of(before.getFirst(), first).size()
                                 < Distance.of(before.get(last), first).size()
                         ? 0
                         : last;

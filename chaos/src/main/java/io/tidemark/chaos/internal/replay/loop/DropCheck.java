@@ -59,7 +59,7 @@ final class DropCheck {
         hasFailed |= ending != Ending.FINISHED;
         runs.add(outcome);
         if (runs.size() == UNDISTURBED.size()) {
-            expected = Expectation.of(runs.get(0).withoutRequests(), runs.subList(0, 2), ignored);
+            expected = Expectation.of(runs.getFirst().withoutRequests(), runs.subList(0, 2), ignored);
         }
     }
 
@@ -94,7 +94,7 @@ final class DropCheck {
         boolean lacksInput = lacks.stream().anyMatch(one -> one.form() == Difference.Form.MISSING)
                 || (lacks.stream().anyMatch(one -> one.target().kind() == Target.Kind.TABLE)
                         && TableStates.areEqual(outcome, ofFurtherRecordAlone()));
-        if (!outcome.deadLetters().topics().equals(runs.get(0).deadLetters().topics())) {
+        if (!outcome.deadLetters().topics().equals(runs.getFirst().deadLetters().topics())) {
             return List.of();
         }
         if (ending == Ending.FINISHED && (lacksInput || (lacks.isEmpty() && !isInDoubt))) {

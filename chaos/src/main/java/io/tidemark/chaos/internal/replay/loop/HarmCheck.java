@@ -172,7 +172,7 @@ final class HarmCheck {
     /** Returns true if the first try of a fault differs, and no undisturbed run has followed that could show a drift as the cause. */
     boolean lacksLastRun() {
         return tries.values().stream()
-                .map(some -> some.get(0))
+                .map(some -> some.getFirst())
                 .anyMatch(first -> !first.hasRunAfter && compared(first).differs);
     }
 

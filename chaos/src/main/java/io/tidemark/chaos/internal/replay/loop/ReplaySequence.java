@@ -315,7 +315,7 @@ public final class ReplaySequence implements TrialLoop.RunSequence {
     /** Those of the undisturbed runs do not count: a test may send a record that the application always sets aside. */
     private boolean hasDeadLetters(Outcome outcome) {
         return !outcome.deadLetters().topics().isEmpty()
-                && !outcome.deadLetters().equals(baseline.runs().get(0).deadLetters());
+                && !outcome.deadLetters().equals(baseline.runs().getFirst().deadLetters());
     }
 
     private boolean lacksRunOfOtherInput(Disturbed trial) {

@@ -156,7 +156,7 @@ final class SummaryJson {
                 text(mistake, "code"),
                 text(mistake, "cure"),
                 List.of(),
-                faults.isEmpty() ? "" : BurstResult.optionOf(faults.get(0)),
+                faults.isEmpty() ? "" : BurstResult.optionOf(faults.getFirst()),
                 Optional.empty());
     }
 

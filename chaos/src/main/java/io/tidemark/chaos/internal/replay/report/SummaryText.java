@@ -51,7 +51,7 @@ final class SummaryText {
 
     private static Entry withTest(RunSummary run, Entry entry) {
         return new Entry(
-                entry.sentence() + " See " + run.testsWith(entry).get(0).name() + ".", List.of(), "");
+                entry.sentence() + " See " + run.testsWith(entry).getFirst().name() + ".", List.of(), "");
     }
 
     /** @param folder that of the page. The links are relative to it, so that they work in the artifact of a build */

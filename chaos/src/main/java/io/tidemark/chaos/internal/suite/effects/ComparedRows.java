@@ -101,7 +101,7 @@ record ComparedRows(String name, List<Column> columns, Map<List<String>, List<St
         }
         Set<String> places = new HashSet<>();
         for (List<String> key : rows.keySet()) {
-            if (earlier.get(0).rows.containsKey(key) && before.rows.containsKey(key)) {
+            if (earlier.getFirst().rows.containsKey(key) && before.rows.containsKey(key)) {
                 List<List<String>> history = states.stream()
                         .map(state -> state.rows.get(key))
                         .filter(Objects::nonNull)
@@ -118,7 +118,7 @@ record ComparedRows(String name, List<Column> columns, Map<List<String>, List<St
 
     /** Returns true if the step to the last value goes on with the change from the first value to the last but one. */
     private static boolean goesOn(List<String> values, boolean areNumbers) {
-        String start = values.get(0);
+        String start = values.getFirst();
         String before = values.get(values.size() - 2);
         String after = values.getLast();
         if (start.equals(before) || values.indexOf(after) < values.size() - 1) {

@@ -259,7 +259,7 @@ final class Comparison {
                 Kind.DUPLICATE,
                 placeOf(topic),
                 "wrote " + (records == 1 ? "another record" : records + " more records") + " to " + topic,
-                LogAccess.isCompacted(cluster, writes.get(0).brokerId(), topic)
+                LogAccess.isCompacted(cluster, writes.getFirst().brokerId(), topic)
                         ? "the topic is compacted"
                         : Names.doubtAbout(topic));
     }

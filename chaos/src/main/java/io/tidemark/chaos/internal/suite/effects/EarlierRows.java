@@ -84,7 +84,7 @@ final class EarlierRows implements AutoCloseable {
         Set<String> places = new HashSet<>();
         after.forEach((id, table) -> {
             ComparedRows usual = before.get(id);
-            if (usual != null && since.get(0).tables().containsKey(id)) {
+            if (usual != null && since.getFirst().tables().containsKey(id)) {
                 List<ComparedRows> earlier = since.stream()
                         .map(look -> look.tables().get(id))
                         .filter(Objects::nonNull)

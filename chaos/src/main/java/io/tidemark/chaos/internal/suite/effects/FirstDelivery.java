@@ -53,16 +53,16 @@ final class FirstDelivery {
                 .map(Delivery::when)
                 .toList();
         if (times.isEmpty()
-                || !RefusedWrite.since(times.get(0), account).stream().allMatch(RefusedWrite::isSentAgain)
+                || !RefusedWrite.since(times.getFirst(), account).stream().allMatch(RefusedWrite::isSentAgain)
                 || (!account.hasAllReads()
                         && account.deliveries().stream().allMatch(each -> startOfTest.isBefore(each.when())))
                 || (!account.hasAllWrites()
                         && account.writes().stream()
-                                .allMatch(each -> times.get(0).isBefore(each.when())))) {
+                                .allMatch(each -> times.getFirst().isBefore(each.when())))) {
             return Optional.empty();
         }
         String topic = last.partition().topic();
-        List<Write> writes = readableSince(times.get(0), account).stream()
+        List<Write> writes = readableSince(times.getFirst(), account).stream()
                 .filter(write -> !write.partition().topic().equals(topic))
                 .toList();
         long previous = offsetBefore(cluster, last.partition(), offset);
@@ -71,7 +71,7 @@ final class FirstDelivery {
         // The habit repeats a delivery during the test. One that nothing follows may not have reached the listener.
         When again = times.stream()
                 .filter(time ->
-                        isAlone && !writes.isEmpty() && writes.get(0).when().isBefore(time))
+                        isAlone && !writes.isEmpty() && writes.getFirst().when().isBefore(time))
                 .findFirst()
                 .orElse(account.now());
         return Optional.of(new FirstDelivery(

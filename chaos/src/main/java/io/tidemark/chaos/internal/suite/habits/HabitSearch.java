@@ -80,7 +80,7 @@ final class HabitSearch {
     static String byHand(List<Habit> habits) {
         return "Run it without " + Habit.PROPERTY + ". If it passes, "
                 + (habits.size() == 1
-                        ? habits.get(0) + " is the likely cause."
+                        ? habits.getFirst() + " is the likely cause."
                         : "run it with one habit at a time, for example with -D" + option(habits.subList(0, 1)) + ".");
     }
 

@@ -34,7 +34,7 @@ final class Finding {
     }
 
     Observation worst() {
-        return examples().get(0);
+        return examples().getFirst();
     }
 
     /** Returns one observation for each cure, and each that an incident has caused, the worst first. */
@@ -109,7 +109,7 @@ final class Finding {
     String html() {
         List<String> lines = summary();
         StringBuilder html = new StringBuilder("<li>")
-                .append(hasHeading() ? Html.element("strong", lines.get(0)) : Html.escaped(lines.get(0)));
+                .append(hasHeading() ? Html.element("strong", lines.getFirst()) : Html.escaped(lines.getFirst()));
         lines.stream().skip(1).forEach(line -> html.append(Html.element("p", line)));
         if (all().count() == 1) {
             html.append(Html.element("p", "note", tests()));

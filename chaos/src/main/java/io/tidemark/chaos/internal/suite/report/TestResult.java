@@ -26,6 +26,6 @@ public record TestResult(String test, TestFindings findings) {
         for (int key = 1; key + 1 < words.size(); key += 2) {
             findings.accept(words.get(key), words.get(key + 1));
         }
-        return new TestResult(words.get(0), findings);
+        return new TestResult(words.getFirst(), findings);
     }
 }

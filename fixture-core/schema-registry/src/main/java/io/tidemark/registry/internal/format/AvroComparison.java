@@ -138,7 +138,7 @@ final class AvroComparison {
                     .filter(Objects::nonNull)
                     .toList();
             if (written.size() == 1) {
-                merge(found, compare(field.schema(), written.get(0).schema(), own.child("type")));
+                merge(found, compare(field.schema(), written.getFirst().schema(), own.child("type")));
             } else if (written.size() > 1) {
                 List<String> names = written.stream().map(Schema.Field::name).toList();
                 merge(

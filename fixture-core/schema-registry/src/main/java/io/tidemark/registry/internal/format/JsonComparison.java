@@ -107,7 +107,7 @@ final class JsonComparison {
             assumed.remove(visited.pop());
         }
         if (!found.isEmpty() && refuted.size() < MAX_KEPT_VIOLATIONS) {
-            refuted.put(pair, found.get(0));
+            refuted.put(pair, found.getFirst());
         }
         return found;
     }
@@ -206,7 +206,7 @@ final class JsonComparison {
     }
 
     private static boolean isSplit(JsonValue schema, List<JsonValue> parts) {
-        return parts.size() != 1 || parts.get(0) != schema;
+        return parts.size() != 1 || parts.getFirst() != schema;
     }
 
     private List<Violation> comparePlain(JsonValue reader, JsonValue writer, String path) {

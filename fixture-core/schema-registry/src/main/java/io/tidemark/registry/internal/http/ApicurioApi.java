@@ -89,7 +89,7 @@ record ApicurioApi(SchemaStore store) {
 
     private Object create(RestCall call) {
         JsonValue body = call.json();
-        String subject = subject(call.path().get(0), body.path("artifactId").textOr(""));
+        String subject = subject(call.path().getFirst(), body.path("artifactId").textOr(""));
         List<SchemaVersion> versions = store.state().versions(subject, true);
         String number = Json.at(body, "/firstVersion/version").textOr("latest");
         if (call.parameter("ifExists").equals("CREATE_VERSION") && number.equals("latest") && !versions.isEmpty()) {

@@ -55,7 +55,7 @@ record ConfluentApi(SchemaStore store) {
         routes.add(
                 "GET",
                 "/schemas/guids/*",
-                call -> json(call, state -> state.withGuid(call.path().get(0))));
+                call -> json(call, state -> state.withGuid(call.path().getFirst())));
         routes.add(
                 "POST",
                 "/compatibility/subjects/*/versions",

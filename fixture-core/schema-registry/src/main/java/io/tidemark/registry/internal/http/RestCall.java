@@ -76,12 +76,12 @@ record RestCall(String method, List<String> path, Map<String, List<String>> quer
 
     /** Returns the full name of the subject at the first wildcard, or of the context if the route has none. */
     String subject() {
-        return SubjectName.of(path.isEmpty() ? "" : path.get(0), context).toString();
+        return SubjectName.of(path.isEmpty() ? "" : path.getFirst(), context).toString();
     }
 
     /** Returns the id at the first wildcard. */
     int id() {
-        return number(path.get(0), RegistryError.SCHEMA_NOT_FOUND, "id");
+        return number(path.getFirst(), RegistryError.SCHEMA_NOT_FOUND, "id");
     }
 
     static int version(String text) {

@@ -142,7 +142,7 @@ public final class SchemaStore {
             throw (isPermanent ? RegistryError.VERSION_NOT_SOFT_DELETED : RegistryError.VERSION_SOFT_DELETED)
                     .exception(wrongOrder(version.toString(), isPermanent));
         }
-        return delete(subject, List.of(version), isPermanent).get(0);
+        return delete(subject, List.of(version), isPermanent).getFirst();
     }
 
     private static String wrongOrder(String target, boolean isPermanent) {

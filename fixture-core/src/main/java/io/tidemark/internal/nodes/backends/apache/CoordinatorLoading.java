@@ -62,13 +62,13 @@ final class CoordinatorLoading {
     private ErrorCode askForGroup(String groupId) throws IOException {
         DescribeGroupsResponse response =
                 client.ask(new DescribeGroupsRequest().setGroups(List.of(groupId)), DescribeGroupsResponse.class);
-        return ErrorCode.forCode(response.groups().get(0).errorCode());
+        return ErrorCode.forCode(response.groups().getFirst().errorCode());
     }
 
     private ErrorCode askForTransaction(String transactionalId) throws IOException {
         DescribeTransactionsResponse response = client.ask(
                 new DescribeTransactionsRequest().setTransactionalIds(List.of(transactionalId)),
                 DescribeTransactionsResponse.class);
-        return ErrorCode.forCode(response.transactionStates().get(0).errorCode());
+        return ErrorCode.forCode(response.transactionStates().getFirst().errorCode());
     }
 }

@@ -55,7 +55,7 @@ final class KafkaCommands implements ControlledNode, Closeable {
         this.faults = faults;
         this.broker = config.isBroker() ? clientOf(config, ports, config.interBrokerListenerName()) : null;
         this.controller = config.isController()
-                ? clientOf(config, ports, config.controllerListenerNames().get(0))
+                ? clientOf(config, ports, config.controllerListenerNames().getFirst())
                 : null;
         this.inspection = new NodeInspection(nodeId, broker, controller, metadataLog, cluster);
     }

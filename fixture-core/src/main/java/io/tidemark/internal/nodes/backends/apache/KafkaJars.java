@@ -113,7 +113,7 @@ public record KafkaJars(List<Path> jars, int major, int minor) {
                     + servers.stream().map(Matcher::group).toList()
                     + "; expected one. Delete the folder, and let the build fill it again");
         }
-        Matcher server = servers.get(0);
+        Matcher server = servers.getFirst();
         boolean isConfluent = "-ccs".equals(server.group(3)) || "-ce".equals(server.group(3));
         int major = Integer.parseInt(server.group(1)) - (isConfluent ? CONFLUENT_AHEAD : 0);
         if (major < OLDEST_MAJOR) {

@@ -145,7 +145,7 @@ final class MetadataCopy {
         if (!segments.isEmpty() && !segments.contains(place.segmentOffset())) {
             place = Place.START;
         }
-        if (!segments.isEmpty() && segments.get(0) > place.endOffset()) {
+        if (!segments.isEmpty() && segments.getFirst() > place.endOffset()) {
             continueFromSnapshot(segments);
         }
         List<Unread> unread = new ArrayList<>();
@@ -189,7 +189,7 @@ final class MetadataCopy {
     private void continueFromSnapshot(List<Long> segments) throws IOException {
         List<SnapshotId> snapshots = SnapshotFiles.list(disk, folder);
         if (snapshots.isEmpty()) {
-            throw new IOException("The metadata log in [" + folder + "] begins at offset " + segments.get(0)
+            throw new IOException("The metadata log in [" + folder + "] begins at offset " + segments.getFirst()
                     + ", but there is no snapshot of the records before it");
         }
         SnapshotId newest = snapshots.getLast();

@@ -118,7 +118,7 @@ final class NodeInspection {
             return NO_EPOCH;
         }
         DescribeQuorumResponse.PartitionData quorum =
-                response.topics().get(0).partitions().get(0);
+                response.topics().getFirst().partitions().getFirst();
         // A new leader has no high watermark until a majority has its first record, and is not active before.
         if (quorum.errorCode() != ErrorCode.NONE.code() || quorum.highWatermark() < 0) {
             return NO_EPOCH;

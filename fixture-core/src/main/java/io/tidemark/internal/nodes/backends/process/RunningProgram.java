@@ -61,7 +61,7 @@ public final class RunningProgram {
         if (!directory.isDirectory()) {
             throw new IOException("its working directory " + directory + " does not exist");
         }
-        File program = Executables.find(command.get(0), directory, environment)
+        File program = Executables.find(command.getFirst(), directory, environment)
                 .orElseThrow(() -> new IOException("there is no such executable file. A name must be on the PATH, and a"
                         + " relative path starts at " + directory + ". Install the program, and pass each argument as"
                         + " a string of its own"));
@@ -76,7 +76,7 @@ public final class RunningProgram {
         // Java closes the pipe of a process at its exit, so a child that logs its shutdown would die of SIGPIPE.
         tool("cat").ifPresent(cat -> builders.add(new ProcessBuilder(cat.getPath()).redirectError(Redirect.DISCARD)));
         List<Process> started = ProcessBuilder.startPipeline(builders);
-        return new RunningProgram(command.get(0), started.get(0), started.getLast(), null, log)
+        return new RunningProgram(command.getFirst(), started.getFirst(), started.getLast(), null, log)
                 .watched(setsid.isPresent());
     }
 

@@ -81,7 +81,7 @@ public final class JUnit4Hook extends Statement {
         } catch (Throwable failure) {
             // JUnit reports the parts of a multiple failure, and drops what is added to the whole.
             Throwable reported = failure instanceof MultipleFailureException several
-                    ? several.getFailures().get(0)
+                    ? several.getFailures().getFirst()
                     : failure;
             StandIn.keepEvidence(StandIns.ofRunningTest(), evidence, startNanos, reported);
             throw failure;
