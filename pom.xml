@@ -112,8 +112,8 @@
     <nullaway.version>0.14.4</nullaway.version>
     <!-- Checks are off that the code breaks on purpose, or whose advice is a matter of style. -->
     <error.prone>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-sources/.* -Xep:MissingSummary:OFF -Xep:DoNotCallSuggester:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:EnumOrdinal:OFF -Xep:AddressSelection:OFF -Xep:AnnotateFormatMethod:OFF -Xep:ArrayRecordComponent:OFF -Xep:BoxingComparator:OFF -Xep:CanonicalDuration:OFF -Xep:ExposedPrivateType:OFF -Xep:IdentityHashMapUsage:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineFormatString:OFF -Xep:InlineMeSuggester:OFF -Xep:JdkObsolete:OFF -Xep:JUnitMethodInvoked:OFF -Xep:ListRemoveAmbiguous:OFF -Xep:LongDoubleConversion:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ModifyCollectionInEnhancedForLoop:OFF -Xep:NonApiType:OFF -Xep:OperatorPrecedence:OFF -Xep:RedundantControlFlow:OFF -Xep:ReferenceEquality:OFF -Xep:StaticAssignmentOfThrowable:OFF -Xep:StringConcatToTextBlock:OFF -Xep:StringSplitter:OFF</error.prone>
-    <!-- Also orders imports and drops the unused ones. The latest version would reformat hundreds of files. -->
-    <palantir.format.version>2.80.0</palantir.format.version>
+    <!-- Also orders imports and drops the unused ones. -->
+    <palantir.format.version>2.103.0</palantir.format.version>
   </properties>
 
   <dependencyManagement>

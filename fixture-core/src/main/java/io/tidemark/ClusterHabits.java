@@ -198,24 +198,26 @@ public final class ClusterHabits implements AutoCloseable {
             deletion.groupsNames().forEach(rebalancedGroups::remove);
         } else if (message.body() instanceof OffsetCommitRequest commit
                 && !commit.memberId().isEmpty()) {
-            commit.topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> expireOnce(
-                            commit.groupId(),
-                            commit.memberId(),
-                            topic.name(),
-                            topic.topicId(),
-                            each.partitionIndex(),
-                            each.committedOffset())));
+            commit.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> expireOnce(
+                                    commit.groupId(),
+                                    commit.memberId(),
+                                    topic.name(),
+                                    topic.topicId(),
+                                    each.partitionIndex(),
+                                    each.committedOffset())));
         } else if (message.body() instanceof TxnOffsetCommitRequest commit
                 && !commit.memberId().isEmpty()) {
-            commit.topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> expireOnce(
-                            commit.groupId(),
-                            commit.memberId(),
-                            topic.name(),
-                            topic.topicId(),
-                            each.partitionIndex(),
-                            each.committedOffset())));
+            commit.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> expireOnce(
+                                    commit.groupId(),
+                                    commit.memberId(),
+                                    topic.name(),
+                                    topic.topicId(),
+                                    each.partitionIndex(),
+                                    each.committedOffset())));
         }
     }
 
@@ -252,8 +254,9 @@ public final class ClusterHabits implements AutoCloseable {
         }
         return Wait.upTo(RefusedWrite.RETRY_MS, "retries")
                 .every(Duration.ofMillis(20))
-                .until(() -> RefusedWrite.since(start, ClusterAccount.of(cluster)), all -> all.stream()
-                        .noneMatch(RefusedWrite::awaitsRetry))
+                .until(
+                        () -> RefusedWrite.since(start, ClusterAccount.of(cluster)),
+                        all -> all.stream().noneMatch(RefusedWrite::awaitsRetry))
                 .stream()
                 .filter(refused -> !refused.isSentAgain())
                 .flatMap(refused -> refused.inputSince(start))

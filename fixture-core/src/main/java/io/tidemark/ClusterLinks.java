@@ -171,16 +171,22 @@ public final class ClusterLinks {
             }
         };
         List<LinkHolds.Hold> holds = List.of(scopes).stream()
-                .map(scope -> faults.hold(scope, (from, to, purpose) -> cluster.faultLog()
-                        .onTriggered(
-                                which,
-                                "link " + named(from) + " -> " + named(to),
-                                purpose,
-                                "The fault that " + effect + " holds back traffic from " + sender(from) + " to "
-                                        + sender(to) + " (" + purpose + ").")))
+                .map(scope -> faults.hold(
+                        scope,
+                        (from, to, purpose) -> cluster.faultLog()
+                                .onTriggered(
+                                        which,
+                                        "link " + named(from) + " -> " + named(to),
+                                        purpose,
+                                        "The fault that " + effect + " holds back traffic from " + sender(from) + " to "
+                                                + sender(to) + " (" + purpose + ").")))
                 .toList();
-        LinkFault fault =
-                new LinkFault(name, holds, cluster.members(), cluster.running().failover(), times -> cluster.faultLog()
+        LinkFault fault = new LinkFault(
+                name,
+                holds,
+                cluster.members(),
+                cluster.running().failover(),
+                times -> cluster.faultLog()
                         .add(
                                 "links",
                                 "healed " + name + ", triggered " + times + (times == 1 ? " time" : " times"),

@@ -59,8 +59,9 @@ public final class ClusterSecrets {
         private Set<When> noted = Set.of();
 
         synchronized void noteNewIn(List<Write> writes) {
-            writes.stream().filter(write -> !noted.contains(write.when())).forEach(write -> write.records()
-                    .forEach(KnownSecrets::noteRecord));
+            writes.stream()
+                    .filter(write -> !noted.contains(write.when()))
+                    .forEach(write -> write.records().forEach(KnownSecrets::noteRecord));
             noted = writes.stream().map(Write::when).collect(Collectors.toSet());
         }
     }

@@ -97,8 +97,10 @@ public final class FaultTargets {
             if (stall.fromOffset() > 0) {
                 needs.addAll(need(
                         "the log has not reached offset " + stall.fromOffset(),
-                        () -> selected(selection).stream().anyMatch(state -> state.replicaIds().stream()
-                                .anyMatch(id -> state.logEndOffset(id).orElse(Long.MAX_VALUE) >= stall.fromOffset()))));
+                        () -> selected(selection).stream()
+                                .anyMatch(state -> state.replicaIds().stream()
+                                        .anyMatch(id ->
+                                                state.logEndOffset(id).orElse(Long.MAX_VALUE) >= stall.fromOffset()))));
             }
             failUnlessMet(fault, fault::isMaybe, watch(() -> fault.triggerCount() > 0, needs));
         });

@@ -221,9 +221,11 @@ public final class GroupHandle {
         List<OffsetCommit> commits = new ArrayList<>();
         for (PartitionState partition : stored().in(settle())) {
             String where = partition.name();
-            partition.leader().ifPresent(leader -> inspection(partition)
-                    .on(leader, partition)
-                    .forEach(record -> commits.addAll(GroupTimeline.commits(groupId, where, List.of(record)))));
+            partition
+                    .leader()
+                    .ifPresent(leader -> inspection(partition)
+                            .on(leader, partition)
+                            .forEach(record -> commits.addAll(GroupTimeline.commits(groupId, where, List.of(record)))));
         }
         return Collections.unmodifiableList(commits);
     }
@@ -336,8 +338,9 @@ public final class GroupHandle {
         }
         List<String> readers = streams().readersOf(partitions.getFirst().topic());
         return !readers.isEmpty()
-                && partitions.stream().allMatch(partition -> readers.stream()
-                        .allMatch(id -> assigned.contains(id + "_" + partition.partition())));
+                && partitions.stream()
+                        .allMatch(partition ->
+                                readers.stream().allMatch(id -> assigned.contains(id + "_" + partition.partition())));
     }
 
     private KnownNames groups() {

@@ -89,12 +89,19 @@ public final class PartitionTiers {
 
     /** Deletes the local segments whose records are all copied, on every running replica in the ISR. Starts no copy. */
     public void evictLocal() {
-        await("The remote metadata of " + partition + " is not read", 0, 0, state -> state.leader()
-                .isReady());
+        await(
+                "The remote metadata of " + partition + " is not read",
+                0,
+                0,
+                state -> state.leader().isReady());
         long copiedEnd = snapshot().leader().copiedEndOffset();
-        await("Copied segments of " + partition + " are still on a local disk", 0, copiedEnd, state -> inSync(state)
-                .allMatch(tiers -> tiers.localBaseOffsets().size() == 1
-                        || tiers.localBaseOffsets().get(1) > copiedEnd));
+        await(
+                "Copied segments of " + partition + " are still on a local disk",
+                0,
+                copiedEnd,
+                state -> inSync(state)
+                        .allMatch(tiers -> tiers.localBaseOffsets().size() == 1
+                                || tiers.localBaseOffsets().get(1) > copiedEnd));
     }
 
     private static Stream<TierSnapshot> inSync(TierState state) {

@@ -192,8 +192,9 @@ class BrokerMembershipIT {
 
         List<PartitionState> left = cluster.removeBroker(3, HeldReplicas.ABANDON);
 
-        assertThat(left).singleElement().satisfies(alone -> assertThat(alone.leader())
-                .isEmpty());
+        assertThat(left)
+                .singleElement()
+                .satisfies(alone -> assertThat(alone.leader()).isEmpty());
         assertThat(names(cluster.snapshot().offline())).isEqualTo(names(left));
     }
 

@@ -55,9 +55,10 @@ class ClientMetricsIT {
                 other.send(new ProducerRecord<>("orders", "value")).get();
             }
 
-            await("metrics of the producer").atMost(Duration.ofSeconds(20)).untilAsserted(() -> assertThat(
-                            cluster.clientMetrics("orders-app"))
-                    .containsEntry(SENT, 3.0));
+            await("metrics of the producer")
+                    .atMost(Duration.ofSeconds(20))
+                    .untilAsserted(() ->
+                            assertThat(cluster.clientMetrics("orders-app")).containsEntry(SENT, 3.0));
             assertThat(cluster.clientMetrics("orders-app").keySet())
                     .allMatch(name -> name.startsWith("org.apache.kafka.producer.record"));
             assertThat(cluster.clientMetrics("payments-app")).isEmpty();

@@ -128,9 +128,12 @@ class ClusterAccessIT {
         assertThat(cluster.broker(3).send(create).error()).isEqualTo(ErrorCode.NONE);
 
         try (Admin admin = Admin.create(new HashMap<>(cluster.adminConfig()))) {
-            await("the broker has the last change").atMost(20, SECONDS).until(() -> List.of(right)
-                    .equals(List.copyOf(
-                            admin.describeAcls(AclBindingFilter.ANY).values().get(20, SECONDS))));
+            await("the broker has the last change")
+                    .atMost(20, SECONDS)
+                    .until(() -> List.of(right)
+                            .equals(List.copyOf(admin.describeAcls(AclBindingFilter.ANY)
+                                    .values()
+                                    .get(20, SECONDS))));
         }
     }
 

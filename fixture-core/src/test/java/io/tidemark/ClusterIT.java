@@ -80,8 +80,9 @@ class ClusterIT {
 
             cluster.broker(dead).kill();
 
-            await("a closed port").untilAsserted(() -> assertThatExceptionOfType(ConnectException.class)
-                    .isThrownBy(() -> connect(cluster.broker(dead))));
+            await("a closed port")
+                    .untilAsserted(() -> assertThatExceptionOfType(ConnectException.class)
+                            .isThrownBy(() -> connect(cluster.broker(dead))));
             assertThat(orders).eventually().hasLeaderEpoch(1).hasIsr(others(dead));
             assertThat(orders.leader()).isNotEqualTo(dead);
         }

@@ -218,8 +218,9 @@ class ClusterResetIT {
                         new ConfigResource(ConfigResource.Type.BROKER, "2"), change))
                 .all()
                 .get(20, TimeUnit.SECONDS);
-        await("the config on the brokers").atMost(Duration.ofSeconds(20)).until(() -> setConfigs(admin)
-                .contains("log.retention.ms"));
+        await("the config on the brokers")
+                .atMost(Duration.ofSeconds(20))
+                .until(() -> setConfigs(admin).contains("log.retention.ms"));
     }
 
     private static List<String> setConfigs(Admin admin) throws Exception {

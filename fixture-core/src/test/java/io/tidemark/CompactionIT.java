@@ -56,13 +56,15 @@ class CompactionIT {
                 .config("log.cleaner.backoff.ms", BACKOFF_MS)
                 .config("log.cleaner.min.cleanable.ratio", "0.01")
                 .config("log.segment.delete.delay.ms", "1000")
-                .topic("prices", topic -> topic.partitions(1)
-                        .replicationFactor(3)
-                        .config("cleanup.policy", "compact")
-                        .config("segment.ms", SEGMENT_MS)
-                        .config("min.cleanable.dirty.ratio", "0.01")
-                        // The test advances the cluster's clock, but not the producer's.
-                        .config("message.timestamp.type", "LogAppendTime"))
+                .topic(
+                        "prices",
+                        topic -> topic.partitions(1)
+                                .replicationFactor(3)
+                                .config("cleanup.policy", "compact")
+                                .config("segment.ms", SEGMENT_MS)
+                                .config("min.cleanable.dirty.ratio", "0.01")
+                                // The test advances the cluster's clock, but not the producer's.
+                                .config("message.timestamp.type", "LogAppendTime"))
                 .start();
     }
 

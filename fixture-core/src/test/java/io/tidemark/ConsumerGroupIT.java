@@ -87,8 +87,9 @@ class ConsumerGroupIT {
         GroupState group = cluster.group(groupId).snapshot();
 
         assertThat(group.type()).isEqualTo("consumer");
-        assertThat(group.epochs()).isNotNull().satisfies(epochs -> assertThat(epochs.assignment())
-                .isEqualTo(epochs.group()));
+        assertThat(group.epochs())
+                .isNotNull()
+                .satisfies(epochs -> assertThat(epochs.assignment()).isEqualTo(epochs.group()));
         assertThat(group.protocol()).isEqualTo("uniform");
         assertThat(group.assigned()).hasSize(6);
         assertThat(cluster.group(groupId).generation()).hasValue(group.epochs().group());

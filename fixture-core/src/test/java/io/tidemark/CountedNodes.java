@@ -73,9 +73,10 @@ final class CountedNodes implements NodeRunner {
                     snapshots.incrementAndGet();
                     replicas.addAndGet(report.partitions().size());
                 } else if (reply instanceof OffsetFetchResponse response) {
-                    response.groups().forEach(group -> group.topics()
-                            .forEach(
-                                    topic -> values.addAndGet(topic.partitions().size())));
+                    response.groups()
+                            .forEach(group -> group.topics()
+                                    .forEach(topic ->
+                                            values.addAndGet(topic.partitions().size())));
                 } else if (command instanceof ReadMetrics) {
                     values.addAndGet(((List<?>) reply).size());
                 }

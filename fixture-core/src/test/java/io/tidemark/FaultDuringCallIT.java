@@ -110,8 +110,10 @@ class FaultDuringCallIT {
             cluster.broker(2).stop();
             cluster.broker(3).stop();
             cluster.broker(2).restart();
-            fault.during(cluster, () -> assertThat(cluster.leadership().electUnclean("audit", 1))
-                    .isEqualTo(2));
+            fault.during(
+                    cluster,
+                    () -> assertThat(cluster.leadership().electUnclean("audit", 1))
+                            .isEqualTo(2));
         }
     }
 
@@ -131,10 +133,12 @@ class FaultDuringCallIT {
             assertThat(cluster.running().aclChanges().all())
                     .noneMatch(acl -> acl.principal().equals("User:ann"));
             fault.during(cluster, () -> cluster.quotas().limit("ann", QuotaKey.PRODUCER_BYTE_RATE, 1000));
-            fault.during(cluster, () -> assertThat(cluster.running()
-                            .quotaChanges()
-                            .set("ann", QuotaKey.PRODUCER_BYTE_RATE, OptionalDouble.empty()))
-                    .hasValue(1000));
+            fault.during(
+                    cluster,
+                    () -> assertThat(cluster.running()
+                                    .quotaChanges()
+                                    .set("ann", QuotaKey.PRODUCER_BYTE_RATE, OptionalDouble.empty()))
+                            .hasValue(1000));
             fault.during(cluster, () -> cluster.users().delete("ann"));
             assertThat(cluster.users().names()).doesNotContain("ann");
         }
@@ -275,8 +279,9 @@ class FaultDuringCallIT {
     void aBrokerThatTheFixtureHasChosenIsReplaced() {
         try (Cluster cluster = builder().topic("orders").start()) {
             killBeforeTheRequest(
-                    cluster, 2, () -> assertThat(cluster.leadership().move("orders", 0))
-                            .isEqualTo(3));
+                    cluster,
+                    2,
+                    () -> assertThat(cluster.leadership().move("orders", 0)).isEqualTo(3));
             killBeforeTheRequest(
                     cluster,
                     3,
@@ -339,8 +344,10 @@ class FaultDuringCallIT {
             assertThat(group.members()).isEmpty();
 
             PartitionState orders = cluster.partition("orders", 0).snapshot();
-            killCoordinatorDuring(cluster, () -> assertThat(LogAccess.commit(cluster, group, null, orders, 0))
-                    .isTrue());
+            killCoordinatorDuring(
+                    cluster,
+                    () -> assertThat(LogAccess.commit(cluster, group, null, orders, 0))
+                            .isTrue());
         }
     }
 

@@ -371,10 +371,13 @@ class GroupFailoverIT {
     }
 
     private void awaitNextCoordinator(List<String> groupIds) {
-        await("another coordinator").atMost(SOON).until(() -> groupIds.stream().allMatch(id -> cluster.group(id)
-                .snapshotIfPresent()
-                .filter(group -> group.coordinator() != victim)
-                .isPresent()));
+        await("another coordinator")
+                .atMost(SOON)
+                .until(() -> groupIds.stream()
+                        .allMatch(id -> cluster.group(id)
+                                .snapshotIfPresent()
+                                .filter(group -> group.coordinator() != victim)
+                                .isPresent()));
     }
 
     /** Returns the states of groups without the id of their coordinator. */

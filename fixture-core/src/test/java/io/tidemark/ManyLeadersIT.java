@@ -43,8 +43,9 @@ class ManyLeadersIT {
 
             cluster.removeBroker(3, HeldReplicas.MOVE);
 
-            assertThat(cluster.partitions()).hasSize(PARTITIONS).allSatisfy(state -> assertThat(state.isr())
-                    .containsExactlyInAnyOrder(1, 2));
+            assertThat(cluster.partitions())
+                    .hasSize(PARTITIONS)
+                    .allSatisfy(state -> assertThat(state.isr()).containsExactlyInAnyOrder(1, 2));
             assertThat(forwarded.triggerCount()).isBetween(1L, MAX_REQUESTS);
         }
     }

@@ -92,8 +92,9 @@ class OlderReleaseIT {
                 .config("log.segment.bytes", "10000")
                 .config(RELEASE, "3.6")
                 .topic("orders", topic -> topic.config("message.format.version", "2.8"))
-                .topic("short", topic -> topic.config("min.insync.replicas", "2")
-                        .config("internal.segment.bytes", "500"))
+                .topic(
+                        "short",
+                        topic -> topic.config("min.insync.replicas", "2").config("internal.segment.bytes", "500"))
                 .start()) {
             Producer<String, String> producer =
                     cluster.clients().producer(String.class, String.class, Map.of("retries", 1));

@@ -40,8 +40,10 @@ class ReportedClientsIT {
                 .topic("orders")
                 .topic("small", topic -> topic.config("max.message.bytes", String.valueOf(MAX_BATCH_BYTES)))
                 .topic("created", topic -> topic.config("retention.ms", "-1"))
-                .topic("appended", topic -> topic.config("message.timestamp.type", "LogAppendTime")
-                        .config("retention.ms", "-1"))
+                .topic(
+                        "appended",
+                        topic -> topic.config("message.timestamp.type", "LogAppendTime")
+                                .config("retention.ms", "-1"))
                 .start();
     }
 
@@ -76,8 +78,10 @@ class ReportedClientsIT {
                         .allTopicNames()
                         .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
 
-                assertThat(shown.values()).allSatisfy(topic -> assertThat(topic.partitions())
-                        .allSatisfy(partition -> assertThat(partition.leader()).isNotNull()));
+                assertThat(shown.values())
+                        .allSatisfy(topic -> assertThat(topic.partitions())
+                                .allSatisfy(partition ->
+                                        assertThat(partition.leader()).isNotNull()));
             }
         }
     }

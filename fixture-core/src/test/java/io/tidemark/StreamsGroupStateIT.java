@@ -40,8 +40,9 @@ class StreamsGroupStateIT {
                     .hasActiveTasks("0_0", "0_1")
                     .hasStandbyTasks();
             StreamsGroupState state = cluster.group("word-count").streams();
-            assertThat(state.subtopologies()).singleElement().satisfies(part -> assertThat(part.sourceTopics())
-                    .containsExactly("words"));
+            assertThat(state.subtopologies())
+                    .singleElement()
+                    .satisfies(part -> assertThat(part.sourceTopics()).containsExactly("words"));
             assertThatThrownBy(() -> assertThat(cluster.group("word-count")).hasActiveTasks("0_0"))
                     .hasMessageContaining("active tasks")
                     .hasMessageContaining("[0_0, 0_1]");

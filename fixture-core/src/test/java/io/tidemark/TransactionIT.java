@@ -145,11 +145,13 @@ class TransactionIT {
 
         cluster.clock().advance(Duration.ofHours(25));
 
-        await("no producer is remembered").atMost(PATIENCE).until(() -> admin().describeProducers(List.of(ORDERS))
-                .partitionResult(ORDERS)
-                .get(30, TimeUnit.SECONDS)
-                .activeProducers()
-                .isEmpty());
+        await("no producer is remembered")
+                .atMost(PATIENCE)
+                .until(() -> admin().describeProducers(List.of(ORDERS))
+                        .partitionResult(ORDERS)
+                        .get(30, TimeUnit.SECONDS)
+                        .activeProducers()
+                        .isEmpty());
         assertThat(read("read_committed", 4)).hasSize(4);
     }
 

@@ -50,9 +50,10 @@ class TransactionsUnderMinIsrIT {
     }
 
     private static boolean isAlone(Cluster cluster, int coordinator) {
-        return IntStream.range(0, 5).allMatch(partition -> cluster.partition("__transaction_state", partition)
-                .isr()
-                .equals(List.of(coordinator)));
+        return IntStream.range(0, 5)
+                .allMatch(partition -> cluster.partition("__transaction_state", partition)
+                        .isr()
+                        .equals(List.of(coordinator)));
     }
 
     private static ErrorCode init(Cluster cluster, int brokerId) {

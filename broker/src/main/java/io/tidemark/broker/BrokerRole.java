@@ -188,11 +188,13 @@ final class BrokerRole {
         MetadataHandlers ofMetadata = new MetadataHandlers(context, quorum, router, topics, certificates);
         CoordinatorHandlers ofCoordinators =
                 new CoordinatorHandlers(context, metadata(), topics, groups, transactions, shares);
-        router.addOthers(ListenerType.BROKER, api -> Optional.<ApiHandler<?>>ofNullable(ofRecords.of(api))
-                .or(() -> Optional.ofNullable(ofMetadata.of(api)))
-                .or(() -> Optional.ofNullable(ofCoordinators.of(api)))
-                .map(new TokenAccess(context.config()::securityProtocol)::guard)
-                .orElseThrow(() -> new IllegalStateException("No handler serves " + api)));
+        router.addOthers(
+                ListenerType.BROKER,
+                api -> Optional.<ApiHandler<?>>ofNullable(ofRecords.of(api))
+                        .or(() -> Optional.ofNullable(ofMetadata.of(api)))
+                        .or(() -> Optional.ofNullable(ofCoordinators.of(api)))
+                        .map(new TokenAccess(context.config()::securityProtocol)::guard)
+                        .orElseThrow(() -> new IllegalStateException("No handler serves " + api)));
     }
 
     /**

@@ -59,7 +59,8 @@ record ListenerConfigs(
                     + BrokerConfigs.LISTENERS + " has " + bound.keySet() + "; set "
                     + BrokerConfigs.INTER_BROKER_LISTENER_NAME + " to one of them that is not the controllers'");
         }
-        checkLogin(security.get(controllerNames.getFirst()), values, SecurityConfigs.SASL_MECHANISM_CONTROLLER_PROTOCOL);
+        checkLogin(
+                security.get(controllerNames.getFirst()), values, SecurityConfigs.SASL_MECHANISM_CONTROLLER_PROTOCOL);
         if (roles.isBroker()) {
             checkLogin(security.get(interBroker), values, SecurityConfigs.SASL_MECHANISM_INTER_BROKER_PROTOCOL);
             checkEnabled(security.get(interBroker), values);

@@ -201,11 +201,12 @@ class AccessIT {
 
         assertThat(operator.deleteAcls(List.of(read.toFilter())).all().get(30, SECONDS))
                 .containsExactly(read);
-        await("the deletion reaches the broker").atMost(Duration.ofSeconds(30)).until(() -> operator.describeAcls(
-                        AclBindingFilter.ANY)
-                .values()
-                .get(30, SECONDS)
-                .isEmpty());
+        await("the deletion reaches the broker")
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> operator.describeAcls(AclBindingFilter.ANY)
+                        .values()
+                        .get(30, SECONDS)
+                        .isEmpty());
     }
 
     @Test

@@ -122,9 +122,12 @@ class BrokerIT {
                         .atMost(Duration.ofSeconds(30))
                         .until(() ->
                                 snapshot(restarted).partition("orders", 0).isr().size() == 3);
-                await("the whole log").atMost(Duration.ofSeconds(30)).untilAsserted(() -> assertThat(
-                                snapshot(restarted).partition("orders", 0).highWatermark())
-                        .isEqualTo(200));
+                await("the whole log")
+                        .atMost(Duration.ofSeconds(30))
+                        .untilAsserted(() -> assertThat(snapshot(restarted)
+                                        .partition("orders", 0)
+                                        .highWatermark())
+                                .isEqualTo(200));
             } finally {
                 restarted.kill();
             }

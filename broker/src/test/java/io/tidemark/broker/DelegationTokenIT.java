@@ -184,10 +184,12 @@ class DelegationTokenIT {
 
             node.clock.advance(Duration.ofHours(25).toMillis());
 
-            await("the token is removed").atMost(30, SECONDS).until(() -> alice.describeDelegationToken()
-                    .delegationTokens()
-                    .get(30, SECONDS)
-                    .isEmpty());
+            await("the token is removed")
+                    .atMost(30, SECONDS)
+                    .until(() -> alice.describeDelegationToken()
+                            .delegationTokens()
+                            .get(30, SECONDS)
+                            .isEmpty());
             assertRefuses(node, login(token, "SCRAM-SHA-256"));
         }
     }

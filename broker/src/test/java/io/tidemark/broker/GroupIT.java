@@ -210,8 +210,9 @@ class GroupIT {
 
         admin.deleteTopics(List.of("orders")).all().get(30, SECONDS);
 
-        await("the offsets to be deleted").atMost(Duration.ofSeconds(30)).until(() -> committed()
-                .isEmpty());
+        await("the offsets to be deleted")
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> committed().isEmpty());
     }
 
     // ---- helpers

@@ -126,8 +126,9 @@ abstract class GuardedNodeFixture {
 
     /** Sends a request as the super user until it succeeds. */
     void repeat(int version, ApiMessage request) {
-        soon(request.toString()).untilAsserted(() -> assertThat(errors(call(admin, version, request)))
-                .isEmpty());
+        soon(request.toString())
+                .untilAsserted(
+                        () -> assertThat(errors(call(admin, version, request))).isEmpty());
     }
 
     static ConditionFactory soon(String alias) {

@@ -253,11 +253,13 @@ class LogDirectoryFailureIT {
 
     private void newReplicasGoToTheDirectoryThatIsLeft(Admin admin) throws Exception {
         admin.createTopics(List.of(new NewTopic("late", 2, (short) 3))).all().get(30, SECONDS);
-        await("the replicas of the new topic").atMost(Duration.ofSeconds(30)).until(() -> describe(admin, 1)
-                .get(folder.resolve("node-1/b").toString())
-                .replicaInfos()
-                .keySet()
-                .containsAll(List.of(new TopicPartition("late", 0), new TopicPartition("late", 1))));
+        await("the replicas of the new topic")
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> describe(admin, 1)
+                        .get(folder.resolve("node-1/b").toString())
+                        .replicaInfos()
+                        .keySet()
+                        .containsAll(List.of(new TopicPartition("late", 0), new TopicPartition("late", 1))));
     }
 
     @Test

@@ -125,8 +125,9 @@ class LogDirectoryMoveIT {
 
             assertThat(read()).isEqualTo(written);
             assertThat(partitionFolders(to)).containsExactly("orders-0");
-            await("the old log to be deleted").atMost(PATIENCE).until(() -> partitionFolders(from)
-                    .isEmpty());
+            await("the old log to be deleted")
+                    .atMost(PATIENCE)
+                    .until(() -> partitionFolders(from).isEmpty());
             restart();
             assertThat(place(admin)).isEqualTo(to);
             assertThat(read()).isEqualTo(written);
@@ -143,8 +144,9 @@ class LogDirectoryMoveIT {
             await("a copy").atMost(PATIENCE).until(() -> copyIn(admin, to) != null);
             move(admin, from);
             assertThat(copyIn(admin, to)).isNull();
-            await("the copy to be deleted").atMost(PATIENCE).until(() -> partitionFolders(to)
-                    .isEmpty());
+            await("the copy to be deleted")
+                    .atMost(PATIENCE)
+                    .until(() -> partitionFolders(to).isEmpty());
 
             move(admin, to);
             await("another copy").atMost(PATIENCE).until(() -> copyIn(admin, to) != null);

@@ -168,10 +168,11 @@ class QuotaIT {
                 .get(30, SECONDS);
         Map<ClientQuotaEntity, Map<String, Double>> expected =
                 value == null ? Map.of() : Map.of(ANONYMOUS, Map.of(key, value));
-        await("the broker has the quota").atMost(Duration.ofSeconds(30)).until(() -> admin.describeClientQuotas(
-                        ClientQuotaFilter.all())
-                .entities()
-                .get(30, SECONDS)
-                .equals(expected));
+        await("the broker has the quota")
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> admin.describeClientQuotas(ClientQuotaFilter.all())
+                        .entities()
+                        .get(30, SECONDS)
+                        .equals(expected));
     }
 }

@@ -54,11 +54,12 @@ class RateQuotaIT {
                 .get(30, SECONDS);
         Map<ClientQuotaEntity, Map<String, Double>> expected =
                 value == null ? Map.of() : Map.of(quotaEntity, Map.of(key, value));
-        await("the broker has the quota").atMost(30, SECONDS).until(() -> admin.describeClientQuotas(
-                        ClientQuotaFilter.all())
-                .entities()
-                .get(30, SECONDS)
-                .equals(expected));
+        await("the broker has the quota")
+                .atMost(30, SECONDS)
+                .until(() -> admin.describeClientQuotas(ClientQuotaFilter.all())
+                        .entities()
+                        .get(30, SECONDS)
+                        .equals(expected));
     }
 
     private static void create(Admin admin, String topic, int partitions, boolean waits) throws Exception {
@@ -176,12 +177,14 @@ class RateQuotaIT {
                     .all()
                     .get(30, SECONDS);
         }
-        await("the changed config").atMost(30, SECONDS).until(() -> node.broker()
-                .snapshot()
-                .get(30, SECONDS)
-                .metadata()
-                .configsOf(io.tidemark.broker.metadata.ConfigResource.brokerDefault())
-                .containsKey(name));
+        await("the changed config")
+                .atMost(30, SECONDS)
+                .until(() -> node.broker()
+                        .snapshot()
+                        .get(30, SECONDS)
+                        .metadata()
+                        .configsOf(io.tidemark.broker.metadata.ConfigResource.brokerDefault())
+                        .containsKey(name));
     }
 
     @Test

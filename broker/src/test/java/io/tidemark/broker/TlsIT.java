@@ -248,8 +248,9 @@ class TlsIT {
             admin.createTopics(List.of(new NewTopic("later", 1, (short) 1)))
                     .all()
                     .get(30, SECONDS);
-            await("the later topic is listed").atMost(30, SECONDS).until(() -> topics(admin)
-                    .contains("later"));
+            await("the later topic is listed")
+                    .atMost(30, SECONDS)
+                    .until(() -> topics(admin).contains("later"));
             assertThat(topics(admin)).doesNotContain("refused");
         }
     }

@@ -155,9 +155,10 @@ class TransactionalFlowIT {
 
             producer.commitTransaction();
 
-            await("a stable offset").atMost(30, SECONDS).untilAsserted(() -> assertThat(
-                            committed("readers", orders, true))
-                    .isEqualTo(7));
+            await("a stable offset")
+                    .atMost(30, SECONDS)
+                    .untilAsserted(
+                            () -> assertThat(committed("readers", orders, true)).isEqualTo(7));
             assertThat(committed("readers", orders, false)).isEqualTo(7);
             assertThat(committedForAReader("readers", orders, Duration.ofSeconds(30)))
                     .isEqualTo(7);
@@ -176,9 +177,10 @@ class TransactionalFlowIT {
                     Map.of(orders, new OffsetAndMetadata(7)), new ConsumerGroupMetadata("sceptics"));
             producer.abortTransaction();
 
-            await("a stable offset").atMost(30, SECONDS).untilAsserted(() -> assertThat(
-                            committed("sceptics", orders, true))
-                    .isEqualTo(3));
+            await("a stable offset")
+                    .atMost(30, SECONDS)
+                    .untilAsserted(() ->
+                            assertThat(committed("sceptics", orders, true)).isEqualTo(3));
         }
     }
 

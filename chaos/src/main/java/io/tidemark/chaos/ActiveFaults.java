@@ -173,9 +173,11 @@ final class ActiveFaults {
     /** Injects a disk fault that has an effect at once. */
     void diskFault(String kind, int nodeId, Runnable doIt) {
         fault(kind, nodeId, node -> doIt.run());
-        toHeal.addNodeFault(nodeId, FaultClaims.DISK, doIt, () -> cluster.node(nodeId)
-                .disk()
-                .heal());
+        toHeal.addNodeFault(
+                nodeId,
+                FaultClaims.DISK,
+                doIt,
+                () -> cluster.node(nodeId).disk().heal());
     }
 
     /** Injects a disk fault that has an effect only when the node uses its disk. */

@@ -82,11 +82,14 @@ public final class ChaosGroup {
      * }</pre>
      */
     public ChaosGroup expireLocks() {
-        return action("expireLocks", "", () -> chaos.activeFaults()
-                .acted(
-                        "expireLocks of group " + groupId,
-                        cluster.groups().expireLocks(groupId),
-                        "no member held a record. Let one poll first"));
+        return action(
+                "expireLocks",
+                "",
+                () -> chaos.activeFaults()
+                        .acted(
+                                "expireLocks of group " + groupId,
+                                cluster.groups().expireLocks(groupId),
+                                "no member held a record. Let one poll first"));
     }
 
     /**

@@ -542,8 +542,9 @@ abstract class AnyBackend extends ThreeBrokers {
         try (ShareConsumer<String, String> worker = shareConsumer("workers")) {
             worker.subscribe(List.of(topic));
             done(send(producer("writer"), topic));
-            Awaitility.await("a record").atMost(SOON).until(() -> !worker.poll(Duration.ofMillis(100))
-                    .isEmpty());
+            Awaitility.await("a record")
+                    .atMost(SOON)
+                    .until(() -> !worker.poll(Duration.ofMillis(100)).isEmpty());
             assertThat(cluster.group("workers")).hasAcquired(topic, 0, 0);
 
             assertThat(cluster.groups().expireLocks("workers")).isOne();

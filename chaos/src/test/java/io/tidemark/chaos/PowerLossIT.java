@@ -25,8 +25,10 @@ class PowerLossIT {
         return Cluster.builder()
                 .brokers(brokers)
                 .seed(20)
-                .topic("orders", topic -> topic.partitions(1)
-                        .config("min.insync.replicas", String.valueOf(Math.min(2, brokers))))
+                .topic(
+                        "orders",
+                        topic ->
+                                topic.partitions(1).config("min.insync.replicas", String.valueOf(Math.min(2, brokers))))
                 .start();
     }
 
@@ -145,10 +147,12 @@ class PowerLossIT {
                 .brokers(3)
                 .seed(21)
                 .config("log.flush.interval.messages", flushMessages)
-                .topic("orders", topic -> topic.partitions(3)
-                        .replicas(0, 1)
-                        .replicas(1, 2)
-                        .replicas(2, 3))
+                .topic(
+                        "orders",
+                        topic -> topic.partitions(3)
+                                .replicas(0, 1)
+                                .replicas(1, 2)
+                                .replicas(2, 3))
                 .start();
     }
 

@@ -123,9 +123,10 @@ class SecurityFaultIT {
 
             chaos.access().revoke("billing", AclOperation.READ).onTopic("orders");
 
-            await("the consumer is refused").atMost(SOON).untilAsserted(() -> assertThatThrownBy(
-                            () -> consumer.poll(Duration.ofMillis(100)))
-                    .isInstanceOf(TopicAuthorizationException.class));
+            await("the consumer is refused")
+                    .atMost(SOON)
+                    .untilAsserted(() -> assertThatThrownBy(() -> consumer.poll(Duration.ofMillis(100)))
+                            .isInstanceOf(TopicAuthorizationException.class));
             send(producer, 1);
             Path page = Evidence.of(cluster, "test", null).writeTo(folder);
             assertThat(Files.readString(page))

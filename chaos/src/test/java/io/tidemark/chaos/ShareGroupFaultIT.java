@@ -41,13 +41,15 @@ class ShareGroupFaultIT extends ThreeBrokers {
                 other.poll(Duration.ofSeconds(2)).forEach(again::add);
                 return !again.isEmpty();
             });
-            assertThat(again).singleElement().satisfies(record -> assertThat(
-                            record.deliveryCount().orElseThrow())
-                    .isGreaterThan((short) 1));
+            assertThat(again)
+                    .singleElement()
+                    .satisfies(record ->
+                            assertThat(record.deliveryCount().orElseThrow()).isGreaterThan((short) 1));
             slow.acknowledge(job, AcknowledgeType.ACCEPT);
             Map<TopicIdPartition, Optional<KafkaException>> late = slow.commitSync();
-            assertThat(late.values()).singleElement().satisfies(outcome -> assertThat(outcome)
-                    .containsInstanceOf(InvalidRecordStateException.class));
+            assertThat(late.values())
+                    .singleElement()
+                    .satisfies(outcome -> assertThat(outcome).containsInstanceOf(InvalidRecordStateException.class));
             assertThat(chaos.timeline()).extracting(Fault::kind).containsOnly("expireLocks");
             other.close();
         }

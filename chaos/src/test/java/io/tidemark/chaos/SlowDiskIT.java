@@ -38,10 +38,12 @@ class SlowDiskIT {
             .config("replica.lag.time.max.ms", "1000")
             .config("min.insync.replicas", "1")
             .config("transaction.state.log.min.isr", "1")
-            .topic("orders", topic -> topic.partitions(2)
-                    .replicas(0, 1, 2)
-                    .replicas(1, 1, 2)
-                    .config("min.insync.replicas", "1"))
+            .topic(
+                    "orders",
+                    topic -> topic.partitions(2)
+                            .replicas(0, 1, 2)
+                            .replicas(1, 1, 2)
+                            .config("min.insync.replicas", "1"))
             .start();
     private final Chaos chaos = Chaos.on(cluster);
 

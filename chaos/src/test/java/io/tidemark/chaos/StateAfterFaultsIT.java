@@ -152,9 +152,10 @@ class StateAfterFaultsIT {
                 .restart(1)
                 .restart(2);
 
-        await("the open offsets").atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
-                        cluster.unfinishedWork())
-                .contains(offsets + " has records of an open transaction, from offset 0"));
+        await("the open offsets")
+                .atMost(Duration.ofSeconds(60))
+                .untilAsserted(() -> assertThat(cluster.unfinishedWork())
+                        .contains(offsets + " has records of an open transaction, from offset 0"));
     }
 
     @Test
@@ -272,8 +273,9 @@ class StateAfterFaultsIT {
         try (ShareConsumer<String, String> worker =
                 cluster.clients().shareConsumer(String.class, String.class, Map.of("group.id", "workers"))) {
             worker.subscribe(List.of("orders"));
-            await("a record").atMost(Duration.ofSeconds(30)).until(() -> !worker.poll(Duration.ofMillis(100))
-                    .isEmpty());
+            await("a record")
+                    .atMost(Duration.ofSeconds(30))
+                    .until(() -> !worker.poll(Duration.ofMillis(100)).isEmpty());
             worker.commitSync();
         }
     }

@@ -179,9 +179,11 @@ class TieredStorageIT extends TieredOrders {
     void followerCatchesUpWithAnUncleanLeaderThatEndsWithinARemoteSegment() throws Exception {
         use(builder(3)
                 .config("replica.lag.time.max.ms", "1000")
-                .topic("orders", topic -> topic.replicas(0, 1, 2, 3)
-                        .config("remote.storage.enable", "true")
-                        .config("min.insync.replicas", "1"))
+                .topic(
+                        "orders",
+                        topic -> topic.replicas(0, 1, 2, 3)
+                                .config("remote.storage.enable", "true")
+                                .config("min.insync.replicas", "1"))
                 .start());
         // Only the replicas of the topic fall behind, so the remote metadata stays available.
         Chaos chaos = Chaos.on(cluster);
@@ -296,9 +298,11 @@ class TieredStorageIT extends TieredOrders {
     void consumerPassesTheGapsOfATopicThatWasCompacted() throws Exception {
         use(builder(1)
                 .config("log.cleaner.backoff.ms", "20")
-                .topic("orders", topic -> topic.config("cleanup.policy", "compact")
-                        .config("min.cleanable.dirty.ratio", "0")
-                        .config("internal.segment.bytes", "150"))
+                .topic(
+                        "orders",
+                        topic -> topic.config("cleanup.policy", "compact")
+                                .config("min.cleanable.dirty.ratio", "0")
+                                .config("internal.segment.bytes", "150"))
                 .start());
         for (String key : List.of("a", "b", "b", "c", "d")) {
             producer.send(new ProducerRecord<>("orders", key, key)).get();

@@ -360,8 +360,9 @@ class TimeFaultIT extends ThreeBrokers {
 
         cluster.clock().advance(Duration.ofHours(25));
 
-        await("the producer state has expired").atMost(SOON).until(() -> orders.producers()
-                .isEmpty());
+        await("the producer state has expired")
+                .atMost(SOON)
+                .until(() -> orders.producers().isEmpty());
         assertThat(send(producer, orders).offset()).isEqualTo(1);
         assertThat(orders.producers()).hasSize(1);
     }

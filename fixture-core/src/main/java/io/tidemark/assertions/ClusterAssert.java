@@ -104,11 +104,15 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
      */
     public ClusterAssert hasRunningNodes(int... nodeIds) {
         List<Integer> wanted = Arrays.stream(nodeIds).sorted().boxed().toList();
-        return check("running nodes", wanted, wanted, state -> state.nodes().stream()
-                .filter(node -> node.state() == NodeState.RUNNING)
-                .map(NodeStatus::nodeId)
-                .sorted()
-                .toList());
+        return check(
+                "running nodes",
+                wanted,
+                wanted,
+                state -> state.nodes().stream()
+                        .filter(node -> node.state() == NodeState.RUNNING)
+                        .map(NodeStatus::nodeId)
+                        .sorted()
+                        .toList());
     }
 
     /**
@@ -116,11 +120,14 @@ public final class ClusterAssert extends WaitingAssert<ClusterAssert, Cluster> {
      * returned by {@link Cluster#awaitMetadata(java.time.Duration)} and {@code NodeStatus.metadataOffset()}.
      */
     public ClusterAssert hasMetadataUpTo(long offset) {
-        return check("nodes that lack metadata up to " + offset, List.of(), state -> known(state).nodes().stream()
-                .filter(node -> node.metadataOffset().isPresent()
-                        && node.metadataOffset().getAsLong() < offset)
-                .map(NodeStatus::nodeId)
-                .toList());
+        return check(
+                "nodes that lack metadata up to " + offset,
+                List.of(),
+                state -> known(state).nodes().stream()
+                        .filter(node -> node.metadataOffset().isPresent()
+                                && node.metadataOffset().getAsLong() < offset)
+                        .map(NodeStatus::nodeId)
+                        .toList());
     }
 
     /**

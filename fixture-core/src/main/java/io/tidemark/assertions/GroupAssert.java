@@ -266,8 +266,12 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
      */
     public GroupAssert hasAcquired(String topic, int partition, long... offsets) {
         requireLocks();
-        return checkDeliveries("acquired records", topic, partition, Arrays.toString(offsets), state -> state.acquired()
-                .toString());
+        return checkDeliveries(
+                "acquired records",
+                topic,
+                partition,
+                Arrays.toString(offsets),
+                state -> state.acquired().toString());
     }
 
     /**

@@ -72,8 +72,11 @@ final class GroupLag {
 
     /** Returns the lag in those of the group's partitions whose names are accepted. */
     static Subject<Lag> of(GroupHandle group, Predicate<String> partitions) {
-        return Subject.of(group, () -> ClusterWork.backlog(group, partitions)
-                        .map(backlog -> new Lag(backlog.group(), backlog.records(), backlog.behindLostCommits())))
+        return Subject.of(
+                        group,
+                        () -> ClusterWork.backlog(group, partitions)
+                                .map(backlog ->
+                                        new Lag(backlog.group(), backlog.records(), backlog.behindLostCommits())))
                 .recalling(GroupLag::between);
     }
 

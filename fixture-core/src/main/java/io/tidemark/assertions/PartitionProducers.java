@@ -29,16 +29,20 @@ record PartitionProducers(PartitionState state, List<ProducerState> all) {
 
     /** Returns the producers of a partition; empty if it does not exist or has no leader that answers. */
     static Optional<PartitionProducers> of(PartitionHandle partition) {
-        return partition.snapshotIfPresent().flatMap(state -> ClusterInternals.inspection(partition)
-                .producers(state)
-                .map(producers -> new PartitionProducers(state, producers)));
+        return partition
+                .snapshotIfPresent()
+                .flatMap(state -> ClusterInternals.inspection(partition)
+                        .producers(state)
+                        .map(producers -> new PartitionProducers(state, producers)));
     }
 
     /** Returns only the producers with an open transaction that no coordinator knows. */
     static Optional<PartitionProducers> orphansOf(PartitionHandle partition) {
-        return partition.snapshotIfPresent().flatMap(state -> ClusterInternals.inspection(partition)
-                .orphanTransactions(state)
-                .map(producers -> new PartitionProducers(state, producers)));
+        return partition
+                .snapshotIfPresent()
+                .flatMap(state -> ClusterInternals.inspection(partition)
+                        .orphanTransactions(state)
+                        .map(producers -> new PartitionProducers(state, producers)));
     }
 
     static Expectation<PartitionProducers> ids(long... producerIds) {

@@ -119,9 +119,10 @@ public final class SegmentsAssert extends WaitingAssert<SegmentsAssert, ReplicaS
      * 123 bytes, {@code hasSizes(123, 0)} passes and {@code hasSizes(123)} fails.
      */
     public SegmentsAssert hasSizes(long... bytes) {
-        return check("bytes of each log", Arrays.stream(bytes).boxed().toList(), segments -> segments.stream()
-                .map(StoredSegment::sizeInBytes)
-                .toList());
+        return check(
+                "bytes of each log",
+                Arrays.stream(bytes).boxed().toList(),
+                segments -> segments.stream().map(StoredSegment::sizeInBytes).toList());
     }
 
     /**

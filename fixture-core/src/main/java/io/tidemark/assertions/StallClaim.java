@@ -44,11 +44,13 @@ final class StallClaim<A extends WaitingAssert<A, ?>> {
     }
 
     A ofPartitions(Subject<TopicAssert.Partitions> subject) {
-        return check(subject, partitions -> search().ofPartitions(partitions.all())
-                .map(found -> judged(found, " If the test has ended its load, assert before it does."))
-                .orElse(new NotYet(
-                        "not measured, as no record has become readable in this test: it has no load here, or"
-                                + " the writers have been stuck from the start")));
+        return check(
+                subject,
+                partitions -> search().ofPartitions(partitions.all())
+                        .map(found -> judged(found, " If the test has ended its load, assert before it does."))
+                        .orElse(new NotYet(
+                                "not measured, as no record has become readable in this test: it has no load here, or"
+                                        + " the writers have been stuck from the start")));
     }
 
     A ofGroup(Subject<GroupLag.Lag> subject) {

@@ -46,9 +46,10 @@ record TopicLogs(String name, RecordSelection selection, List<ReadableLog> all) 
         return check(
                 tallies,
                 selection.isolation() == Isolation.ANY_OUTCOME
-                        && all.stream().anyMatch(log -> !log.state()
-                                .lastStableOffset()
-                                .equals(log.state().highWatermark())));
+                        && all.stream()
+                                .anyMatch(log -> !log.state()
+                                        .lastStableOffset()
+                                        .equals(log.state().highWatermark())));
     }
 
     private Checked check(Supplier<Tally> tallies, boolean expectsOpen) {

@@ -64,8 +64,9 @@ class InheritedMethodsIT {
                 .topic("bills")
                 .start();
         var producer = cluster.clients().producer(String.class, String.class);
-        Stream.of("unread", "orders").forEach(topic -> assertThat(producer.send(new ProducerRecord<>(topic, "1")))
-                .succeedsWithin(LONG));
+        Stream.of("unread", "orders")
+                .forEach(topic -> assertThat(producer.send(new ProducerRecord<>(topic, "1")))
+                        .succeedsWithin(LONG));
         var billing = cluster.clients().consumer(String.class, String.class, Map.of("group.id", "billing"));
         billing.subscribe(List.of("orders"));
         assertThat(billing.poll(LONG)).hasSize(1);
@@ -152,8 +153,10 @@ class InheritedMethodsIT {
                 .eventually(LONG)
                 .satisfies(same -> SoftAssertions.assertSoftly(
                         inner -> inner.assertThat(looks.incrementAndGet()).isEqualTo(3))));
-        softly.check(() -> assertThat(bills()).as("billing").eventually(SHORT).satisfies(topic -> assertThat(topic)
-                .hasRecords(1)));
+        softly.check(() -> assertThat(bills())
+                .as("billing")
+                .eventually(SHORT)
+                .satisfies(topic -> assertThat(topic).hasRecords(1)));
 
         assertThat(softly.errorsCollected()).hasSize(1);
         assertThat(softly.errorsCollected().get(0)).hasMessageContainingAll("[billing]", "count of records");

@@ -26,10 +26,12 @@ class LoadAssertIT {
 
     private final Cluster cluster = Cluster.builder()
             .brokers(4)
-            .topic("orders", topic -> topic.partitions(2)
-                    .replicas(0, 1, 2)
-                    .replicas(1, 3, 4)
-                    .config("min.insync.replicas", "1"))
+            .topic(
+                    "orders",
+                    topic -> topic.partitions(2)
+                            .replicas(0, 1, 2)
+                            .replicas(1, 3, 4)
+                            .config("min.insync.replicas", "1"))
             .start();
     private final TopicHandle topic = cluster.topic("orders");
     private final PartitionHandle orders = topic.partition(0);

@@ -16,9 +16,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RecordStoriesIT {
     private final Cluster cluster = Cluster.builder()
             .brokers(2)
-            .topic("orders", topic -> topic.replicas(0, 1, 2)
-                    .config("max.message.bytes", "1000")
-                    .config("min.insync.replicas", "1"))
+            .topic(
+                    "orders",
+                    topic -> topic.replicas(0, 1, 2)
+                            .config("max.message.bytes", "1000")
+                            .config("min.insync.replicas", "1"))
             .topic("bills")
             .start();
     private final TopicAssert orders = assertThat(cluster.topic("orders"));

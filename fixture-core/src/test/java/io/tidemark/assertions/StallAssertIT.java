@@ -202,8 +202,10 @@ class StallAssertIT {
         admin.deleteTopics(List.of("orders")).all().get();
         assertThat(topic).eventually().doesNotExist();
         cluster.createTopic("orders", same -> {});
-        assertThat(billing).eventually().matches(same -> billing.snapshotIfPresent().stream()
-                .allMatch(state -> state.committed().isEmpty()));
+        assertThat(billing)
+                .eventually()
+                .matches(same -> billing.snapshotIfPresent().stream()
+                        .allMatch(state -> state.committed().isEmpty()));
         cluster.transactions().open("a", orders, "one").commit();
         pass(BOUND);
 

@@ -54,14 +54,16 @@ class TransactionOutcomesIT {
                 .succeedsWithin(Duration.ofMinutes(1));
 
         bills.containsValues("2").doesNotContainValues("3").hasNoDuplicateValues();
-        for (Runnable claim :
-                List.<Runnable>of(() -> bills.hasRecords(2), () -> bills.containsValues("1"), () -> bills.jsonValues()
-                        .contains("1"))) {
+        for (Runnable claim : List.<Runnable>of(
+                () -> bills.hasRecords(2),
+                () -> bills.containsValues("1"),
+                () -> bills.jsonValues().contains("1"))) {
             assertThatThrownBy(claim::run).hasMessageContainingAll("if they are aborted", "readUncommitted()");
         }
         for (Runnable claim : List.<Runnable>of(
-                () -> bills.hasValues("2"), () -> bills.doesNotContainValues("1"), () -> bills.jsonValues()
-                        .doesNotContain("1"))) {
+                () -> bills.hasValues("2"),
+                () -> bills.doesNotContainValues("1"),
+                () -> bills.jsonValues().doesNotContain("1"))) {
             assertThatThrownBy(claim::run).hasMessageContainingAll("if they are committed", "readUncommitted()");
         }
 

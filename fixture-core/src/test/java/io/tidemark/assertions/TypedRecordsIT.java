@@ -92,16 +92,18 @@ class TypedRecordsIT {
         send(1, "a", null);
         send(0, null, "{'amount':30,'orderId':'a','unknown':1}", "trace", "old", "trace", "t-1");
 
-        assertThat(topic).records(String.class, Bill.class).satisfy(all -> all.extracting(
-                        TypedRecord::partition,
-                        TypedRecord::key,
-                        TypedRecord::value,
-                        TypedRecord::isTombstone,
-                        TypedRecord::timestamp,
-                        bill -> bill.header("trace"))
-                .containsExactly(
-                        tuple(0, null, new Bill("a", 30), false, Instant.ofEpochSecond(7), "t-1"),
-                        tuple(1, "a", null, true, Instant.ofEpochSecond(7), null)));
+        assertThat(topic)
+                .records(String.class, Bill.class)
+                .satisfy(all -> all.extracting(
+                                TypedRecord::partition,
+                                TypedRecord::key,
+                                TypedRecord::value,
+                                TypedRecord::isTombstone,
+                                TypedRecord::timestamp,
+                                bill -> bill.header("trace"))
+                        .containsExactly(
+                                tuple(0, null, new Bill("a", 30), false, Instant.ofEpochSecond(7), "t-1"),
+                                tuple(1, "a", null, true, Instant.ofEpochSecond(7), null)));
     }
 
     @Test
@@ -134,17 +136,19 @@ class TypedRecordsIT {
                 () -> assertThat(topic.cluster().partition(topic.name(), 0).segments(1))
                         .hasFiles());
 
-        assertThat(searches).allSatisfy(search -> assertThatThrownBy(search)
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("could not fail"));
+        assertThat(searches)
+                .allSatisfy(search -> assertThatThrownBy(search)
+                        .isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContaining("could not fail"));
     }
 
     @Test
     void annotationsOfJacksonAndDeserializersOfKafkaAreUsed() {
         send(0, "\0\0\0\7", "{'order_id':'a'}");
 
-        assertThat(topic).records(Integer.class, SnakeBill.class).satisfy(all -> all.extracting("key", "value.orderId")
-                .containsExactly(tuple(7, "a")));
+        assertThat(topic)
+                .records(Integer.class, SnakeBill.class)
+                .satisfy(all -> all.extracting("key", "value.orderId").containsExactly(tuple(7, "a")));
     }
 
     @Test

@@ -167,11 +167,13 @@ class WaitForNothingIT {
         start(builder);
         write("1");
 
-        assertAllowedOnlyInTheTestOf(TopicAssert::hasNoRecords, () -> assertThat(cluster.clients()
-                        .admin()
-                        .deleteRecords(Map.of(new TopicPartition("bills", 0), RecordsToDelete.beforeOffset(1)))
-                        .all())
-                .succeedsWithin(LONG));
+        assertAllowedOnlyInTheTestOf(
+                TopicAssert::hasNoRecords,
+                () -> assertThat(cluster.clients()
+                                .admin()
+                                .deleteRecords(Map.of(new TopicPartition("bills", 0), RecordsToDelete.beforeOffset(1)))
+                                .all())
+                        .succeedsWithin(LONG));
     }
 
     @Test

@@ -38,10 +38,12 @@ final class SampleCluster {
     /** Writes all codecs, headers, nulls, several segments and leader epochs, deletions, and configs. */
     static void writeTopics(Cluster cluster) throws Exception {
         cluster.createTopic("orders", topic -> topic.partitions(2).config("segment.ms", "2500"));
-        cluster.createTopic("prices", topic -> topic.partitions(1)
-                .config("cleanup.policy", "compact")
-                .config("min.compaction.lag.ms", "3000000000000")
-                .config("message.timestamp.type", "LogAppendTime"));
+        cluster.createTopic(
+                "prices",
+                topic -> topic.partitions(1)
+                        .config("cleanup.policy", "compact")
+                        .config("min.compaction.lag.ms", "3000000000000")
+                        .config("message.timestamp.type", "LogAppendTime"));
         cluster.createTopic("empty", topic -> topic.partitions(1).replicationFactor(1));
         cluster.createTopic("deleted", topic -> topic.partitions(1));
         long timeMs = 1_700_000_000_000L;

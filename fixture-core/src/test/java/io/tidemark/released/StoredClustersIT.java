@@ -132,8 +132,9 @@ class StoredClustersIT {
     private static void assertContent(Cluster cluster, String listing) throws Exception {
         List<String> expected = Files.readAllLines(file(listing));
         // After a crash, high watermarks catch up when the followers fetch.
-        await("the content in " + listing).atMost(TIMEOUT).untilAsserted(() -> assertThat(ClusterContent.of(cluster))
-                .containsExactlyElementsOf(expected));
+        await("the content in " + listing)
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(ClusterContent.of(cluster)).containsExactlyElementsOf(expected));
     }
 
     private static void assertNewProducerReplacesTheOpenTransaction(Cluster cluster) {
@@ -144,9 +145,11 @@ class StoredClustersIT {
             producer.commitTransaction();
         }
         PartitionHandle open = cluster.partition("open", 0);
-        await("the commit marker").atMost(TIMEOUT).untilAsserted(() -> assertThat(open.readCommittedRecords())
-                .extracting(ReplicaRecord::valueText)
-                .containsExactly("new"));
+        await("the commit marker")
+                .atMost(TIMEOUT)
+                .untilAsserted(() -> assertThat(open.readCommittedRecords())
+                        .extracting(ReplicaRecord::valueText)
+                        .containsExactly("new"));
     }
 
     private static Path file(String name) throws URISyntaxException {

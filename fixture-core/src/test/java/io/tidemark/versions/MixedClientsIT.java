@@ -139,10 +139,12 @@ class MixedClientsIT {
             copier.subscribe("copiers", ORDERS);
         }
         // A rebalance only completes when both consumers poll.
-        await("each has a partition").atMost(PATIENCE).until(() -> copiers.stream()
-                .map(copier -> copier.assigned().size())
-                .toList()
-                .equals(List.of(1, 1)));
+        await("each has a partition")
+                .atMost(PATIENCE)
+                .until(() -> copiers.stream()
+                        .map(copier -> copier.assigned().size())
+                        .toList()
+                        .equals(List.of(1, 1)));
         TransactionalApplication source = oldOne("source");
         source.init();
         List<String> sent = new ArrayList<>();
@@ -205,7 +207,8 @@ class MixedClientsIT {
 
     /** Compares the name of the exception, because each version of the clients has its own class. */
     private static void assertFenced(ThrowingCallable work) {
-        assertThatThrownBy(work).satisfies(fault -> assertThat(fault.getClass().getSimpleName())
-                .isIn("ProducerFencedException", "InvalidProducerEpochException"));
+        assertThatThrownBy(work)
+                .satisfies(fault -> assertThat(fault.getClass().getSimpleName())
+                        .isIn("ProducerFencedException", "InvalidProducerEpochException"));
     }
 }

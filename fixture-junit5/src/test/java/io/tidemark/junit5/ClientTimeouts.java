@@ -128,8 +128,10 @@ abstract class ClientTimeouts {
         letPass(Duration.ofMinutes(1));
 
         // As in Kafka, the scan for expired offsets deletes an empty group that has none.
-        await("an empty or deleted group").atMost(SOON).until(() -> cluster.group(name).snapshotIfPresent().stream()
-                .allMatch(group -> group.members().isEmpty()));
+        await("an empty or deleted group")
+                .atMost(SOON)
+                .until(() -> cluster.group(name).snapshotIfPresent().stream()
+                        .allMatch(group -> group.members().isEmpty()));
         assertThatThrownBy(consumer::commitSync).isInstanceOf(CommitFailedException.class);
     }
 

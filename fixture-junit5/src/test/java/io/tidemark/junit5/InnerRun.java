@@ -32,8 +32,10 @@ final class InnerRun {
 
     /** Returns the part of the results that belongs to one class. */
     InnerRun in(Class<?> testClass) {
-        return new InnerRun(results, event -> event.getTestDescriptor().getUniqueId().getSegments().stream()
-                .anyMatch(segment -> segment.getValue().equals(testClass.getName())));
+        return new InnerRun(
+                results,
+                event -> event.getTestDescriptor().getUniqueId().getSegments().stream()
+                        .anyMatch(segment -> segment.getValue().equals(testClass.getName())));
     }
 
     static InnerRun of(Class<?>... testClasses) {
@@ -83,11 +85,12 @@ final class InnerRun {
 
     /** Checks the numbers of passed, failed and aborted tests. */
     void ended(int passed, int failed, int aborted) {
-        assertThat(Stream.of(Status.SUCCESSFUL, Status.FAILED, Status.ABORTED).map(status -> results.testEvents()
-                        .finished()
-                        .filter(part)
-                        .filter(event -> resultOf(event).getStatus() == status)
-                        .count()))
+        assertThat(Stream.of(Status.SUCCESSFUL, Status.FAILED, Status.ABORTED)
+                        .map(status -> results.testEvents()
+                                .finished()
+                                .filter(part)
+                                .filter(event -> resultOf(event).getStatus() == status)
+                                .count()))
                 .as("numbers of passed, failed and aborted tests")
                 .containsExactly((long) passed, (long) failed, (long) aborted);
     }

@@ -307,8 +307,9 @@ class KafkaClusterExtensionIT {
                 records = consumer.poll(Duration.ofMillis(100));
             }
 
-            assertThat(records).singleElement().satisfies(record -> assertThat(record.value())
-                    .isEqualTo(42L));
+            assertThat(records)
+                    .singleElement()
+                    .satisfies(record -> assertThat(record.value()).isEqualTo(42L));
             assertThat(admin.listTopics().names().get(20, TimeUnit.SECONDS)).contains(topic);
             assertThat(address).isEqualTo(cluster.bootstrapServers());
         }

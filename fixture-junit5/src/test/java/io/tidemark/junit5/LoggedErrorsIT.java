@@ -46,10 +46,11 @@ class LoggedErrorsIT {
         InnerRun run = InnerRun.inParallel(3, AtOnce.class);
 
         run.ended(0, 3, 0);
-        assertThat(run.failures()).allSatisfy(failure -> assertThat(evidenceOf(failure))
-                .containsOnlyOnce("IllegalStateException")
-                .contains("The application has failed: java.lang.IllegalStateException: "
-                        + failure.getMessage().replaceFirst(".*\n", "")));
+        assertThat(run.failures())
+                .allSatisfy(failure -> assertThat(evidenceOf(failure))
+                        .containsOnlyOnce("IllegalStateException")
+                        .contains("The application has failed: java.lang.IllegalStateException: "
+                                + failure.getMessage().replaceFirst(".*\n", "")));
     }
 
     @KafkaCluster

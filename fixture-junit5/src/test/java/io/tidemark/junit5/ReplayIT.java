@@ -577,9 +577,10 @@ class ReplayIT {
 
     @Test
     void testsThatUseOneClusterAtTheSameTimeAreNotReplayed() {
-        assertThat(InnerRun.inParallel(2, Together.class).failures()).hasSize(2).allSatisfy(failure -> assertThat(
-                        failure)
-                .hasMessageContaining("not replayed: another test has used its cluster at the same time"));
+        assertThat(InnerRun.inParallel(2, Together.class).failures())
+                .hasSize(2)
+                .allSatisfy(failure -> assertThat(failure)
+                        .hasMessageContaining("not replayed: another test has used its cluster at the same time"));
         assertThat(STARTS).hasValue(2);
     }
 

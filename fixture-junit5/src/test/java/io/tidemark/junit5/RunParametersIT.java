@@ -72,14 +72,18 @@ class RunParametersIT {
             // As in a suite, only the engine sees this parameter.
             InnerRun.with("tidemark.departures", "off", Declared.class).passed(1);
             print("after the engine");
-            refuses("parameter", () -> LauncherFactory.create()
-                    .execute(LauncherDiscoveryRequestBuilder.request()
-                            .configurationParameter("tidemark.nodes", "processes")
-                            .build()));
+            refuses(
+                    "parameter",
+                    () -> LauncherFactory.create()
+                            .execute(LauncherDiscoveryRequestBuilder.request()
+                                    .configurationParameter("tidemark.nodes", "processes")
+                                    .build()));
             System.setProperty("tidemark.incidents", "all");
             refuses("cluster", () -> print("unknown"));
-            refuses("platform", () -> LauncherFactory.create()
-                    .execute(LauncherDiscoveryRequestBuilder.request().build()));
+            refuses(
+                    "platform",
+                    () -> LauncherFactory.create()
+                            .execute(LauncherDiscoveryRequestBuilder.request().build()));
             refuses("TestNG", () -> {
                 TestNG testNg = new TestNG(false);
                 testNg.setTestClasses(new Class<?>[] {WithoutCluster.class});

@@ -119,8 +119,9 @@ class ApiStatusTest {
         for (Path root : publishedSources()) {
             for (Path folder : packagesIn(root)) {
                 String name = root.relativize(folder).toString().replace(File.separatorChar, '.');
-                boolean hasApi = LISTED.stream().anyMatch(listed -> listed.replaceFirst("\\.[A-Z]\\w*$", "")
-                        .equals(name));
+                boolean hasApi = LISTED.stream()
+                        .anyMatch(listed ->
+                                listed.replaceFirst("\\.[A-Z]\\w*$", "").equals(name));
                 needsMark.put(folder.resolve("package-info.java"), !hasApi);
                 for (Path file : hasApi ? sourcesOf(folder) : List.<Path>of()) {
                     ApiType type =

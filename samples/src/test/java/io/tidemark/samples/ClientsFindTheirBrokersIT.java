@@ -33,8 +33,9 @@ class ClientsFindTheirBrokersIT {
         producer.send(new ProducerRecord<>("orders", "30")).get();
         consumer.assign(List.of(new TopicPartition("orders", 0)));
 
-        await("the order").pollInSameThread().until(() -> !consumer.poll(Duration.ofMillis(100))
-                .isEmpty());
+        await("the order")
+                .pollInSameThread()
+                .until(() -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
 
         assertThat(consumer.metrics().values())
                 .filteredOn(metric -> metric.metricName().name().equals("preferred-read-replica"))

@@ -68,9 +68,10 @@ class DocsNewClientsIT {
         Map<String, String> settings = Map.of("client.id", "orders-app", "enable.metrics.push", "true");
         try (Producer<String, String> orders = cluster.clients().producer(String.class, String.class, settings)) {
             orders.send(new ProducerRecord<>("orders", "value")).get();
-            await("the push of the metrics").atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
-                            cluster.clientMetrics("orders-app"))
-                    .containsKey("org.apache.kafka.producer.record.send.total"));
+            await("the push of the metrics")
+                    .atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(cluster.clientMetrics("orders-app"))
+                            .containsKey("org.apache.kafka.producer.record.send.total"));
             Map<String, Double> metrics = cluster.clientMetrics("orders-app");
             System.out.println(metrics); // {org.apache.kafka.producer.record.send.total=1.0, ...}
             assertThat(metrics.keySet()).allMatch(name -> name.startsWith("org.apache.kafka.producer."));

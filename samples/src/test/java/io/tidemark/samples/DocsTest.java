@@ -126,9 +126,11 @@ class DocsTest {
                 .map(link -> Path.of("docs", link.group(1)))
                 .toList();
 
-        assertThat(pages).isNotEmpty().allSatisfy(page -> assertThat(snippets(Files.readAllLines(page)))
-                .as("the Java examples of %s; each must begin with its package and an empty line", page)
-                .allMatch(DocsTest::isCompleteFile));
+        assertThat(pages)
+                .isNotEmpty()
+                .allSatisfy(page -> assertThat(snippets(Files.readAllLines(page)))
+                        .as("the Java examples of %s; each must begin with its package and an empty line", page)
+                        .allMatch(DocsTest::isCompleteFile));
     }
 
     @Test

@@ -35,9 +35,11 @@ class ModuleNamesIT {
     @Test
     void noPackageIsInTwoModules() {
         Map<String, List<String>> modules = new TreeMap<>();
-        NAMES.keySet().stream().map(ModuleNamesIT::module).forEach(module -> module.packages()
-                .forEach(name ->
-                        modules.computeIfAbsent(name, any -> new ArrayList<>()).add(module.name())));
+        NAMES.keySet().stream()
+                .map(ModuleNamesIT::module)
+                .forEach(module -> module.packages()
+                        .forEach(name -> modules.computeIfAbsent(name, any -> new ArrayList<>())
+                                .add(module.name())));
 
         assertThat(modules)
                 .containsKey("io.tidemark")

@@ -53,8 +53,9 @@ class SamplesOnEachBackend {
         }
         for (Map.Entry<String, List<String>> column : COLUMNS.entrySet()) {
             for (String backend : column.getValue()) {
-                reasons(backend).forEach((sample, reason) -> rows.computeIfAbsent(sample, name -> new HashMap<>())
-                        .merge(column.getKey(), reason, SamplesOnEachBackend::explained));
+                reasons(backend)
+                        .forEach((sample, reason) -> rows.computeIfAbsent(sample, name -> new HashMap<>())
+                                .merge(column.getKey(), reason, SamplesOnEachBackend::explained));
             }
         }
 

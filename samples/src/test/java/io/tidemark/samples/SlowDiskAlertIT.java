@@ -40,9 +40,10 @@ class SlowDiskAlertIT {
         chaos.disk(1).evict("orders", 0).slowColdReads(Duration.ofMillis(300));
 
         backfill.assign(List.of(new TopicPartition("orders", 0)));
-        await("the order").pollInSameThread().atMost(Duration.ofSeconds(30)).until(() -> !backfill.poll(
-                        Duration.ofMillis(100))
-                .isEmpty());
+        await("the order")
+                .pollInSameThread()
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> !backfill.poll(Duration.ofMillis(100)).isEmpty());
 
         assertThat(cluster.metrics()).fires(SLOW_READS);
     }

@@ -75,8 +75,9 @@ class UnusedFeaturesTest {
                                     .build(),
                             summary,
                             printThreads);
-            summary.getSummary().getFailures().forEach(failure -> failure.getException()
-                    .printStackTrace());
+            summary.getSummary()
+                    .getFailures()
+                    .forEach(failure -> failure.getException().printStackTrace());
             System.exit(summary.getSummary().getTestsSucceededCount() == 1 ? 0 : 1);
         }
     }

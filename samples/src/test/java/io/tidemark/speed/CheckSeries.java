@@ -59,9 +59,13 @@ final class CheckSeries {
             AllowedAnomalies allowed = shape == Shape.COMPACTED
                     ? AllowedAnomalies.none().compacted("orders-0", "orders-1", "orders-2")
                     : AllowedAnomalies.none();
-            bench.alone("check a history: " + shape, () -> assertThat(
-                            new HistoryChecker(allowed).check(history).faults().isEmpty())
-                    .isEqualTo(shape != Shape.LOSSES && shape != Shape.DUPLICATES));
+            bench.alone(
+                    "check a history: " + shape,
+                    () -> assertThat(new HistoryChecker(allowed)
+                                    .check(history)
+                                    .faults()
+                                    .isEmpty())
+                            .isEqualTo(shape != Shape.LOSSES && shape != Shape.DUPLICATES));
         }
     }
 
@@ -156,17 +160,21 @@ final class CheckSeries {
                     .alterConsumerGroupOffsets("billing", ends)
                     .all()
                     .get();
-            bench.alone("hasNoStallLongerThan", () -> assertThat(cluster.topic("orders"))
-                    .hasNoStallLongerThan(LONG));
+            bench.alone(
+                    "hasNoStallLongerThan",
+                    () -> assertThat(cluster.topic("orders")).hasNoStallLongerThan(LONG));
             if (oldRecords == 0) {
                 // Outside a JUnit test, the stalls of a group are those of the cluster's whole life.
-                bench.alone("hasNoStallLongerThan of a group", () -> assertThat(cluster.group("billing"))
-                        .hasNoStallLongerThan(LONG));
+                bench.alone(
+                        "hasNoStallLongerThan of a group",
+                        () -> assertThat(cluster.group("billing")).hasNoStallLongerThan(LONG));
             }
-            bench.alone("hasMonotonicHighWatermark", () -> assertThat(cluster.topic("orders"))
-                    .hasMonotonicHighWatermark());
-            bench.alone("hasLastStableOffsetCaughtUp", () -> assertThat(cluster.topic("orders"))
-                    .hasLastStableOffsetCaughtUp());
+            bench.alone(
+                    "hasMonotonicHighWatermark",
+                    () -> assertThat(cluster.topic("orders")).hasMonotonicHighWatermark());
+            bench.alone(
+                    "hasLastStableOffsetCaughtUp",
+                    () -> assertThat(cluster.topic("orders")).hasLastStableOffsetCaughtUp());
         }
     }
 

@@ -90,8 +90,10 @@ final class ClaimSeries {
                 () -> orders.records(String.class, Order.class)
                         .anySatisfy(order -> assertThat(order.value().id()).isEqualTo(newest)),
                 finds(1, record -> read(record.value(), Order.class).id().equals(newest)));
-        bench.assertion("hasValues fails", fails(() -> orders.hasValues(absent)), finds(0, record -> record.value()
-                .equals(absent)));
+        bench.assertion(
+                "hasValues fails",
+                fails(() -> orders.hasValues(absent)),
+                finds(0, record -> record.value().equals(absent)));
         bench.assertion(
                 "jsonValues.contains fails", fails(() -> orders.jsonValues().contains(absent)), findsJson(0, absent));
     }
@@ -105,8 +107,10 @@ final class ClaimSeries {
         String key = Orders.key(count - 1);
         String last = Orders.value(count - 1, padding);
         bench.assertion("hasRecords", () -> orders.hasRecords(count), finds(count, record -> true));
-        bench.assertion("containsValues", () -> orders.containsValues(last), finds(1, record -> record.value()
-                .equals(last)));
+        bench.assertion(
+                "containsValues",
+                () -> orders.containsValues(last),
+                finds(1, record -> record.value().equals(last)));
         bench.assertion(
                 "hasValuesOfKey",
                 () -> orders.hasValuesOfKey(key, last),
@@ -143,18 +147,24 @@ final class ClaimSeries {
                     finds(size, record -> all.add(read(record.value(), Order.class)))
                             .run();
                 });
-        bench.assertion("hasValuesByKey", () -> orders.hasValuesByKey(byKey), () -> assertThat(hasByKey(byKey))
-                .isTrue());
+        bench.assertion(
+                "hasValuesByKey",
+                () -> orders.hasValuesByKey(byKey),
+                () -> assertThat(hasByKey(byKey)).isTrue());
         byKey.put(Orders.key(0), List.of("other"));
         bench.assertion(
-                "hasValuesByKey fails", fails(() -> orders.hasValuesByKey(byKey)), () -> assertThat(hasByKey(byKey))
-                        .isFalse());
+                "hasValuesByKey fails",
+                fails(() -> orders.hasValuesByKey(byKey)),
+                () -> assertThat(hasByKey(byKey)).isFalse());
     }
 
     private boolean hasByKey(Map<String, List<String>> expected) {
         Map<String, List<String>> found = new HashMap<>();
-        Orders.read(cluster, TOPIC, record -> found.computeIfAbsent(record.key(), key -> new ArrayList<>())
-                .add(record.value()));
+        Orders.read(
+                cluster,
+                TOPIC,
+                record -> found.computeIfAbsent(record.key(), key -> new ArrayList<>())
+                        .add(record.value()));
         return found.equals(expected);
     }
 
@@ -186,8 +196,9 @@ final class ClaimSeries {
                 () -> orders.readCommitted().hasRecords(20 * size),
                 finds(20 * size, record -> true));
         bench.assertion(
-                "doesNotContainValues", () -> orders.doesNotContainValues(aborted), finds(0, record -> record.value()
-                        .equals(aborted)));
+                "doesNotContainValues",
+                () -> orders.doesNotContainValues(aborted),
+                finds(0, record -> record.value().equals(aborted)));
         bench.assertion(
                 "jsonValues.doesNotContain", () -> orders.jsonValues().doesNotContain(aborted), findsJson(0, aborted));
     }
@@ -230,10 +241,12 @@ final class ClaimSeries {
             String value = Orders.value(size, 0);
             bench.alone("sinceTestBegan.hasValues", () -> later.hasValues(value));
             bench.alone("sinceTestBegan.jsonValues", () -> later.jsonValues().containsExactlyInAnyOrder(value));
-            bench.alone("sinceTestBegan.records", () -> later.records(String.class, Order.class)
-                    .satisfy(all -> all.hasSize(1)));
-            bench.alone("sinceTestBegan.throughout", () -> later.throughout(Duration.ofMillis(20))
-                    .hasRecords(1));
+            bench.alone(
+                    "sinceTestBegan.records",
+                    () -> later.records(String.class, Order.class).satisfy(all -> all.hasSize(1)));
+            bench.alone(
+                    "sinceTestBegan.throughout",
+                    () -> later.throughout(Duration.ofMillis(20)).hasRecords(1));
         }
     }
 

@@ -60,15 +60,17 @@ final class GroupSeries {
             finished(bench, cluster, List.of(BILLING));
             GroupHandle billing = cluster.group(BILLING);
             long end = cluster.partition(TOPIC, 0).highWatermark();
-            bench.assertion("hasCommitted", () -> assertThat(billing).hasCommitted(TOPIC, 0, end), () -> assertThat(
-                            admin.listConsumerGroupOffsets(Map.of(
+            bench.assertion(
+                    "hasCommitted",
+                    () -> assertThat(billing).hasCommitted(TOPIC, 0, end),
+                    () -> assertThat(admin.listConsumerGroupOffsets(Map.of(
                                             BILLING,
                                             new ListConsumerGroupOffsetsSpec().topicPartitions(List.of(FIRST))))
                                     .partitionsToOffsetAndMetadata()
                                     .get()
                                     .get(FIRST)
                                     .offset())
-                    .isEqualTo(end));
+                            .isEqualTo(end));
             bench.assertion(
                     "hasNoUnderReplicatedPartitions",
                     () -> assertThat(cluster).eventually().hasNoUnderReplicatedPartitions(),
@@ -100,8 +102,9 @@ final class GroupSeries {
                     () -> assertThat(billing).throughout(Duration.ofMillis(1)).hasNoLag());
             bench.alone("commits", () -> assertThat(billing.commits()).isNotEmpty());
             bench.alone("generation", () -> assertThat(billing.generation()).isPresent());
-            bench.alone("fires", () -> assertThat(cluster.metrics())
-                    .fires("sum(kafka_server_replicamanager_leadercount) > 1"));
+            bench.alone(
+                    "fires",
+                    () -> assertThat(cluster.metrics()).fires("sum(kafka_server_replicamanager_leadercount) > 1"));
             URI metrics = cluster.metrics().serve();
             bench.alone("Prometheus endpoint", () -> {
                 try (InputStream text = metrics.toURL().openStream()) {
@@ -125,8 +128,9 @@ final class GroupSeries {
             GroupHandle workers = cluster.group(BILLING);
             assertThat(workers).eventually(PATIENCE).hasNoLag();
             bench.alone("hasNoLag", () -> assertThat(workers).hasNoLag());
-            bench.alone("sharePartitions", () -> assertThat(workers.sharePartitions())
-                    .hasSize(bench.size()));
+            bench.alone(
+                    "sharePartitions",
+                    () -> assertThat(workers.sharePartitions()).hasSize(bench.size()));
             bench.alone("whenProcessed", () -> whenProcessed(cluster, List.of(BILLING)));
         }
     }
@@ -153,12 +157,14 @@ final class GroupSeries {
             List<String> groups = names("group-", bench.size());
             groups.forEach(group -> process(cluster, group, List.of(TOPIC), 30));
             finished(bench, cluster, groups);
-            bench.assertion("groupIds", () -> assertThat(cluster.groupIds()).hasSameSizeAs(groups), () -> assertThat(
-                            admin.listGroups().all().get())
-                    .hasSameSizeAs(groups));
             bench.assertion(
-                    "doesNotExist", () -> assertThat(cluster.group(BILLING)).doesNotExist(), () -> assertThat(
-                                    admin.listGroups().all().get())
+                    "groupIds",
+                    () -> assertThat(cluster.groupIds()).hasSameSizeAs(groups),
+                    () -> assertThat(admin.listGroups().all().get()).hasSameSizeAs(groups));
+            bench.assertion(
+                    "doesNotExist",
+                    () -> assertThat(cluster.group(BILLING)).doesNotExist(),
+                    () -> assertThat(admin.listGroups().all().get())
                             .noneMatch(group -> group.groupId().equals(BILLING)));
         }
     }
@@ -230,11 +236,12 @@ final class GroupSeries {
                     () -> assertThat(cluster.transactionalIds()).hasSameSizeAs(ids),
                     () -> assertThat(admin.listTransactions().all().get()).hasSameSizeAs(ids));
             bench.assertion(
-                    "hasState", () -> assertThat(cluster.transaction(last)).hasState("Ongoing"), () -> assertThat(
-                                    admin.describeTransactions(List.of(last))
-                                            .description(last)
-                                            .get()
-                                            .state())
+                    "hasState",
+                    () -> assertThat(cluster.transaction(last)).hasState("Ongoing"),
+                    () -> assertThat(admin.describeTransactions(List.of(last))
+                                    .description(last)
+                                    .get()
+                                    .state())
                             .hasToString("Ongoing"));
             bench.assertion(
                     "hasOpenTransactions",
@@ -252,8 +259,9 @@ final class GroupSeries {
             bench.alone("lastStableOffset of each", () -> all.forEach(PartitionHandle::lastStableOffset));
             bench.alone(
                     "isNotHanging", () -> assertThat(cluster.transaction(last)).isNotHanging());
-            bench.alone("orphanTransactionsIfKnown", () -> assertThat(all.get(0).orphanTransactionsIfKnown())
-                    .contains(List.of()));
+            bench.alone(
+                    "orphanTransactionsIfKnown",
+                    () -> assertThat(all.get(0).orphanTransactionsIfKnown()).contains(List.of()));
             bench.alone(
                     "unfinishedWork", () -> assertThat(cluster.unfinishedWork()).hasSize(2 * ids.size()));
         }
@@ -266,9 +274,10 @@ final class GroupSeries {
             admin.alterConsumerGroupOffsets(BILLING, Map.of(FIRST, new OffsetAndMetadata(0)))
                     .all()
                     .get();
-            bench.assertion("hasLag", () -> assertThat(cluster.group(BILLING)).hasLag(bench.size()), () -> assertThat(
-                            lagOf(admin, List.of(BILLING)))
-                    .isEqualTo(bench.size()));
+            bench.assertion(
+                    "hasLag",
+                    () -> assertThat(cluster.group(BILLING)).hasLag(bench.size()),
+                    () -> assertThat(lagOf(admin, List.of(BILLING))).isEqualTo(bench.size()));
             bench.alone(
                     "unfinishedWork", () -> assertThat(cluster.unfinishedWork()).hasSize(1));
         }
@@ -288,9 +297,13 @@ final class GroupSeries {
             bench.action(
                     "eventually hasNoLag",
                     () -> {},
-                    () -> beside(cluster, runs, bench.size(), group -> assertThat(cluster.group(group))
-                            .eventually(PATIENCE)
-                            .hasNoLag()),
+                    () -> beside(
+                            cluster,
+                            runs,
+                            bench.size(),
+                            group -> assertThat(cluster.group(group))
+                                    .eventually(PATIENCE)
+                                    .hasNoLag()),
                     polling);
             bench.action(
                     "whenProcessed",

@@ -48,8 +48,9 @@ final class LogSeries {
             replicas(bench, orders);
             bench.alone(
                     "recordsOn", () -> assertThat(orders.recordsOn(2).size()).isEqualTo(bench.size()));
-            bench.alone("pageCache", () -> assertThat(orders.pageCache(1).residency())
-                    .isNotNull());
+            bench.alone(
+                    "pageCache",
+                    () -> assertThat(orders.pageCache(1).residency()).isNotNull());
         }
     }
 
@@ -104,17 +105,19 @@ final class LogSeries {
     private static void remoteRecords(Bench bench) throws Exception {
         try (Cluster cluster = bench.cluster()
                 .config("remote.log.storage.system.enable", "true")
-                .topic(TOPIC, topic -> topic.config("remote.storage.enable", "true")
-                        .config("segment.bytes", "1048576"))
+                .topic(
+                        TOPIC,
+                        topic -> topic.config("remote.storage.enable", "true").config("segment.bytes", "1048576"))
                 .start()) {
             Orders.write(cluster, TOPIC, 0, bench.size(), 0);
             PartitionTiers tiers = cluster.partition(TOPIC, 0).tiers();
             tiers.awaitTiered(bench.size() - 1);
             Admin admin = cluster.clients().admin();
             streams(bench, cluster, bench.size());
-            bench.assertion("hasOnlyRemote", () -> assertThat(tiers).hasOnlyRemote(0), () -> assertThat(
-                            offset(admin, OffsetSpec.earliestLocal()))
-                    .isPositive());
+            bench.assertion(
+                    "hasOnlyRemote",
+                    () -> assertThat(tiers).hasOnlyRemote(0),
+                    () -> assertThat(offset(admin, OffsetSpec.earliestLocal())).isPositive());
             bench.alone("evictLocal", tiers::evictLocal);
         }
     }
@@ -202,21 +205,27 @@ final class LogSeries {
         Admin admin = cluster.clients().admin();
         int leader = orders.leader();
         long end = orders.highWatermark();
-        bench.assertion("hasLeader", () -> assertThat(orders).hasLeader(leader), () -> assertThat(
-                        admin.describeTopics(List.of(TOPIC))
+        bench.assertion(
+                "hasLeader",
+                () -> assertThat(orders).hasLeader(leader),
+                () -> assertThat(admin.describeTopics(List.of(TOPIC))
                                 .allTopicNames()
                                 .get()
                                 .values())
-                .allMatch(topic -> topic.partitions().get(0).leader().id() == leader));
-        bench.assertion("hasHighWatermark", () -> assertThat(orders).hasHighWatermark(end), () -> assertThat(
-                        offset(admin, OffsetSpec.latest()))
-                .isEqualTo(end));
-        bench.assertion("hasNoOpenTransactions", () -> assertThat(orders).hasNoOpenTransactions(), () -> assertThat(
-                        admin.describeProducers(List.of(FIRST))
+                        .allMatch(topic -> topic.partitions().get(0).leader().id() == leader));
+        bench.assertion(
+                "hasHighWatermark",
+                () -> assertThat(orders).hasHighWatermark(end),
+                () -> assertThat(offset(admin, OffsetSpec.latest())).isEqualTo(end));
+        bench.assertion(
+                "hasNoOpenTransactions",
+                () -> assertThat(orders).hasNoOpenTransactions(),
+                () -> assertThat(admin.describeProducers(List.of(FIRST))
                                 .partitionResult(FIRST)
                                 .get()
                                 .activeProducers())
-                .allMatch(producer -> producer.currentTransactionStartOffset().isEmpty()));
+                        .allMatch(producer ->
+                                producer.currentTransactionStartOffset().isEmpty()));
         bench.alone("hasOrphanTransactions", () -> assertThat(orders).hasOrphanTransactions(0));
         bench.alone("hasBaseOffsets", () -> assertThat(orders.segments(leader)).hasBaseOffsets(0));
     }

@@ -106,8 +106,11 @@ final class PlainAdmin implements AutoCloseable {
 
     private Map<TopicPartition, TopicPartitionInfo> describe(List<String> topics) throws Exception {
         Map<TopicPartition, TopicPartitionInfo> all = new HashMap<>();
-        admin.describeTopics(topics).allTopicNames().get().forEach((name, topic) -> topic.partitions()
-                .forEach(info -> all.put(new TopicPartition(name, info.partition()), info)));
+        admin.describeTopics(topics)
+                .allTopicNames()
+                .get()
+                .forEach((name, topic) ->
+                        topic.partitions().forEach(info -> all.put(new TopicPartition(name, info.partition()), info)));
         return all;
     }
 

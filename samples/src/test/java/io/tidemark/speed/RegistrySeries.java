@@ -94,8 +94,9 @@ final class RegistrySeries {
                     "hasLatestSchema, accepts",
                     () -> assertThat(orders).hasLatestSchema(order.schema()).accepts(avro("Order", 6)));
             write(it.cluster, order, 2_000);
-            bench.alone("decode 2,000 records", () -> assertThat(it.cluster.topic("orders"))
-                    .containsValues(json(1_999)));
+            bench.alone(
+                    "decode 2,000 records",
+                    () -> assertThat(it.cluster.topic("orders")).containsValues(json(1_999)));
         }
     }
 
@@ -110,14 +111,19 @@ final class RegistrySeries {
             SchemaSource next = version.apply(size);
             bench.alone("look up the first", () -> it.post("/subjects/orders-value", first));
             bench.alone("look up with normalize", () -> it.post("/subjects/orders-value?normalize=true", first));
-            bench.alone("Apicurio's search", () -> assertThat(it.http
-                            .send("POST " + APICURIO + "/search/versions?artifactId=orders-value", first.text())
-                            .path("count")
-                            .asInt())
-                    .isOne());
-            bench.alone("GET versions", () -> assertThat(
-                            it.http.send("GET /subjects/orders-value/versions").size())
-                    .isEqualTo(size));
+            bench.alone(
+                    "Apicurio's search",
+                    () -> assertThat(it.http
+                                    .send("POST " + APICURIO + "/search/versions?artifactId=orders-value", first.text())
+                                    .path("count")
+                                    .asInt())
+                            .isOne());
+            bench.alone(
+                    "GET versions",
+                    () -> assertThat(it.http
+                                    .send("GET /subjects/orders-value/versions")
+                                    .size())
+                            .isEqualTo(size));
             bench.alone("GET latest", () -> it.http.send("GET /subjects/orders-value/versions/latest"));
             bench.alone("keepsConsumersWorkingWith", () -> assertThat(orders).keepsConsumersWorkingWith(next));
             orders.compatibility(Compatibility.FULL_TRANSITIVE);
@@ -150,11 +156,12 @@ final class RegistrySeries {
                 bench.alone("register " + shape, () -> it.post("/subjects/" + it.fresh() + "/versions", schema));
                 bench.alone("look up " + shape, () -> it.post("/subjects/" + shape + "?normalize=true", schema));
                 bench.alone("GET " + shape, () -> it.http.send("GET /schemas/ids/" + id));
-                bench.alone("check " + shape, () -> assertThat(
-                                it.post("/compatibility/subjects/" + shape + "/versions", wider)
+                bench.alone(
+                        "check " + shape,
+                        () -> assertThat(it.post("/compatibility/subjects/" + shape + "/versions", wider)
                                         .path("is_compatible")
                                         .asBoolean())
-                        .isTrue());
+                                .isTrue());
             }
         }
     }
@@ -169,8 +176,9 @@ final class RegistrySeries {
             SchemaSource all = union;
             int id = it.registry.subject("all").register(all).id();
             bench.alone("register with references", () -> it.post("/subjects/" + it.fresh() + "/versions", all));
-            bench.alone("check with references", () -> assertThat(it.registry.subject("all"))
-                    .accepts(all));
+            bench.alone(
+                    "check with references",
+                    () -> assertThat(it.registry.subject("all")).accepts(all));
             bench.alone("GET resolved", () -> it.http.send("GET /schemas/ids/" + id + "?format=resolved"));
         }
     }

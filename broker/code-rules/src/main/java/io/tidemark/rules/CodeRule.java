@@ -30,11 +30,14 @@ public record CodeRule(String name, String advice, Search search) {
 
     /** Returns a rule that looks at one class at a time. An exception is for all classes of a file. */
     static CodeRule ofClasses(String name, String advice, Function<JavaClass, List<String>> violationsIn) {
-        return new CodeRule(name, advice, (code, exceptions) -> code.classes().stream()
-                .filter(javaClass -> !exceptions.contains(ModuleCode.fileNameOf(javaClass)))
-                .flatMap(javaClass -> violationsIn.apply(javaClass).stream())
-                .sorted()
-                .toList());
+        return new CodeRule(
+                name,
+                advice,
+                (code, exceptions) -> code.classes().stream()
+                        .filter(javaClass -> !exceptions.contains(ModuleCode.fileNameOf(javaClass)))
+                        .flatMap(javaClass -> violationsIn.apply(javaClass).stream())
+                        .sorted()
+                        .toList());
     }
 
     /**

@@ -49,8 +49,10 @@ final class AkhqPages {
         Admin admin = calls.admin();
         NewTopic topic = new NewTopic(TOPIC, 1, (short) 1).configs(Map.of("cleanup.policy", "delete"));
         calls.change("create topic", () -> admin.createTopics(Set.of(topic)).all());
-        calls.change("add partitions", () -> admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(3)))
-                .all());
+        calls.change(
+                "add partitions",
+                () -> admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(3)))
+                        .all());
         // Clients since 4.0 have no method for this request.
         calls.change("save configs", () -> {
             String fields = "{resources: [{resourceType: 2, resourceName: '" + TOPIC
@@ -61,11 +63,13 @@ final class AkhqPages {
                     .errorCode();
         });
         calls.write(TOPIC, 5);
-        calls.read("delete records", () -> admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(2)))
-                .lowWatermarks()
-                .get(PARTITION)
-                .get()
-                .lowWatermark());
+        calls.read(
+                "delete records",
+                () -> admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(2)))
+                        .lowWatermarks()
+                        .get(PARTITION)
+                        .get()
+                        .lowWatermark());
     }
 
     private static void openTopics(AdminCalls calls) throws Exception {
@@ -123,15 +127,20 @@ final class AkhqPages {
                 .map(ConsumerGroupListing::groupId)
                 .collect(Collectors.toSet());
         calls.read("groups", () -> admin.describeConsumerGroups(groups).all());
-        calls.read("offsets of a group", () -> admin.listConsumerGroupOffsets(GROUP)
-                .partitionsToOffsetAndMetadata());
-        calls.read("delete offsets", () -> admin.deleteConsumerGroupOffsets(GROUP, Set.of(PARTITION))
-                .all());
-        calls.refused("delete offsets of a live group", () -> admin.deleteConsumerGroupOffsets(
-                        "billing", Set.of(new TopicPartition(AdminScript.TOPIC_WITH_RECORDS, 0)))
-                .all());
-        calls.refused("delete a live group", () -> admin.deleteConsumerGroups(Set.of("shipping"))
-                .all());
+        calls.read(
+                "offsets of a group",
+                () -> admin.listConsumerGroupOffsets(GROUP).partitionsToOffsetAndMetadata());
+        calls.read(
+                "delete offsets",
+                () -> admin.deleteConsumerGroupOffsets(GROUP, Set.of(PARTITION)).all());
+        calls.refused(
+                "delete offsets of a live group",
+                () -> admin.deleteConsumerGroupOffsets(
+                                "billing", Set.of(new TopicPartition(AdminScript.TOPIC_WITH_RECORDS, 0)))
+                        .all());
+        calls.refused(
+                "delete a live group",
+                () -> admin.deleteConsumerGroups(Set.of("shipping")).all());
     }
 
     private static void openAcls(AdminCalls calls) throws Exception {
@@ -140,11 +149,14 @@ final class AkhqPages {
         AccessControlEntryFilter principal =
                 new AccessControlEntryFilter("User:bob", null, AclOperation.ANY, AclPermissionType.ANY);
         ResourcePatternFilter anyResource = new ResourcePatternFilter(ResourceType.ANY, null, PatternType.ANY);
-        calls.read("ACLs of a user", () -> admin.describeAcls(new AclBindingFilter(anyResource, principal))
-                .values());
+        calls.read(
+                "ACLs of a user",
+                () -> admin.describeAcls(new AclBindingFilter(anyResource, principal))
+                        .values());
         ResourcePatternFilter topic = new ResourcePatternFilter(ResourceType.TOPIC, TOPIC, PatternType.ANY);
         calls.read(
-                "ACLs of a topic", () -> admin.describeAcls(new AclBindingFilter(topic, AccessControlEntryFilter.ANY))
+                "ACLs of a topic",
+                () -> admin.describeAcls(new AclBindingFilter(topic, AccessControlEntryFilter.ANY))
                         .values());
     }
 }

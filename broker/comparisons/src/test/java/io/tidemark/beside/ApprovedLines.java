@@ -57,10 +57,12 @@ final class ApprovedLines implements AutoCloseable {
     /** Verifies that each word was counted once: a duplicate, missing or reordered count fails. */
     void verify(CountsReader counts) {
         assertThat(counts.counts().keySet()).isEqualTo(sentByWord.keySet());
-        counts.counts().forEach((word, ofWord) -> assertThat(ofWord)
-                .as("counts of %s", word)
-                .isEqualTo(
-                        LongStream.rangeClosed(1, sentByWord.get(word)).boxed().toList()));
+        counts.counts()
+                .forEach((word, ofWord) -> assertThat(ofWord)
+                        .as("counts of %s", word)
+                        .isEqualTo(LongStream.rangeClosed(1, sentByWord.get(word))
+                                .boxed()
+                                .toList()));
     }
 
     @Override

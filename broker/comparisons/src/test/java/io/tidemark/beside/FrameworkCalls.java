@@ -30,8 +30,10 @@ final class FrameworkCalls {
         calls.read(
                 "existing topics",
                 () -> admin.describeTopics(admin.listTopics().names().get()).allTopicNames());
-        calls.change("new topics", () -> admin.createTopics(List.of(new NewTopic(TOPIC, 2, (short) 1)))
-                .all());
+        calls.change(
+                "new topics",
+                () -> admin.createTopics(List.of(new NewTopic(TOPIC, 2, (short) 1)))
+                        .all());
         DescribeClusterResult cluster = admin.describeCluster();
         calls.read("readiness", cluster::nodes);
         calls.read("controller", cluster::controller);
@@ -86,19 +88,23 @@ final class FrameworkCalls {
     static void startMicronaut(AdminCalls calls) throws Exception {
         Admin admin = calls.admin();
         List<NewTopic> topics = List.of(new NewTopic("micronaut-orders", 1, (short) 1));
-        calls.change("first start", () -> admin.createTopics(topics, new CreateTopicsOptions())
-                .all());
-        calls.refused("second start", () -> admin.createTopics(topics, new CreateTopicsOptions())
-                .all());
+        calls.change(
+                "first start",
+                () -> admin.createTopics(topics, new CreateTopicsOptions()).all());
+        calls.refused(
+                "second start",
+                () -> admin.createTopics(topics, new CreateTopicsOptions()).all());
         DescribeClusterResult cluster =
                 admin.describeCluster(new DescribeClusterOptions().timeoutMs((int) LIMIT.toMillis()));
         calls.read("cluster id", cluster::clusterId);
         calls.read("nodes", cluster::nodes);
         ConfigResource controller = new ConfigResource(
                 ConfigResource.Type.BROKER, cluster.controller().get().idString());
-        calls.read("configs of the controller", () -> admin.describeConfigs(List.of(controller))
-                .all());
-        calls.change("deletion", () -> admin.deleteTopics(List.of("micronaut-orders"))
-                .all());
+        calls.read(
+                "configs of the controller",
+                () -> admin.describeConfigs(List.of(controller)).all());
+        calls.change(
+                "deletion",
+                () -> admin.deleteTopics(List.of("micronaut-orders")).all());
     }
 }

@@ -40,10 +40,12 @@ class KafkaReadsOurFilesIT {
     void leaveFilesBehind() throws Exception {
         cluster = Cluster.builder()
                 .brokers(3)
-                .topic("orders", topic -> topic.partitions(1)
-                        .replicationFactor(3)
-                        // Small, so that nearly every batch has an index entry.
-                        .config("index.interval.bytes", "100"))
+                .topic(
+                        "orders",
+                        topic -> topic.partitions(1)
+                                .replicationFactor(3)
+                                // Small, so that nearly every batch has an index entry.
+                                .config("index.interval.bytes", "100"))
                 .topic("payments", topic -> topic.partitions(1).replicationFactor(3))
                 .start();
         PartitionHandle orders = cluster.partition("orders", 0);

@@ -71,8 +71,9 @@ final class KafkaUiPages {
                 "broker configs", () -> admin.describeConfigs(List.of(BROKER)).all());
         calls.read("log directories", () -> admin.describeLogDirs(List.of(1)).allDescriptions());
         calls.change("set broker config", () -> alter(admin, BROKER, new ConfigEntry("log.retention.ms", "-1")));
-        calls.read("changed broker configs", () -> admin.describeConfigs(List.of(BROKER))
-                .all());
+        calls.read(
+                "changed broker configs",
+                () -> admin.describeConfigs(List.of(BROKER)).all());
     }
 
     private static Object alter(Admin admin, ConfigResource resource, ConfigEntry set, String... removed) {
@@ -88,8 +89,10 @@ final class KafkaUiPages {
         NewTopic topic = new NewTopic(TOPIC, Optional.of(1), Optional.empty())
                 .configs(Map.of("retention.ms", "3600000", "max.message.bytes", "2000000"));
         calls.change("create topic", () -> admin.createTopics(List.of(topic)).all());
-        calls.change("add partitions", () -> admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(2)))
-                .all());
+        calls.change(
+                "add partitions",
+                () -> admin.createPartitions(Map.of(TOPIC, NewPartitions.increaseTo(2)))
+                        .all());
         calls.change(
                 "edit configs",
                 () -> alter(
@@ -97,21 +100,28 @@ final class KafkaUiPages {
                         new ConfigResource(ConfigResource.Type.TOPIC, TOPIC),
                         new ConfigEntry("retention.ms", "7200000"),
                         "max.message.bytes"));
-        calls.change("change replicas", () -> admin.alterPartitionReassignments(
-                        Map.of(PARTITION, Optional.of(new NewPartitionReassignment(List.of(1)))))
-                .all());
+        calls.change(
+                "change replicas",
+                () -> admin.alterPartitionReassignments(
+                                Map.of(PARTITION, Optional.of(new NewPartitionReassignment(List.of(1)))))
+                        .all());
         calls.write(TOPIC, 5);
-        calls.read("producers", () -> admin.describeProducers(List.of(PARTITION))
-                .all()
-                .get()
-                .get(PARTITION)
-                .activeProducers());
-        calls.read("clear messages", () -> admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(3)))
-                .all());
+        calls.read(
+                "producers",
+                () -> admin.describeProducers(List.of(PARTITION))
+                        .all()
+                        .get()
+                        .get(PARTITION)
+                        .activeProducers());
+        calls.read(
+                "clear messages",
+                () -> admin.deleteRecords(Map.of(PARTITION, RecordsToDelete.beforeOffset(3)))
+                        .all());
         String folder = calls.server().folder().path().toString();
-        calls.read("move to a log directory", () -> admin.alterReplicaLogDirs(
-                        Map.of(new TopicPartitionReplica(TOPIC, 0, 1), folder))
-                .all());
+        calls.read(
+                "move to a log directory",
+                () -> admin.alterReplicaLogDirs(Map.of(new TopicPartitionReplica(TOPIC, 0, 1), folder))
+                        .all());
     }
 
     private static void openTopics(AdminCalls calls) throws Exception {
@@ -144,26 +154,34 @@ final class KafkaUiPages {
     @SuppressWarnings("removal")
     private static void openGroups(AdminCalls calls) throws Exception {
         Admin admin = calls.admin();
-        calls.read("reset offsets", () -> admin.alterConsumerGroupOffsets(
-                        GROUP, Map.of(PARTITION, new OffsetAndMetadata(4), WITH_TIMES, new OffsetAndMetadata(1)))
-                .all());
-        calls.refused("reset offsets of a live group", () -> admin.alterConsumerGroupOffsets(
-                        "billing", Map.of(WITH_TIMES, new OffsetAndMetadata(1)))
-                .all());
+        calls.read(
+                "reset offsets",
+                () -> admin.alterConsumerGroupOffsets(
+                                GROUP,
+                                Map.of(PARTITION, new OffsetAndMetadata(4), WITH_TIMES, new OffsetAndMetadata(1)))
+                        .all());
+        calls.refused(
+                "reset offsets of a live group",
+                () -> admin.alterConsumerGroupOffsets("billing", Map.of(WITH_TIMES, new OffsetAndMetadata(1)))
+                        .all());
         List<String> groups = admin.listConsumerGroups().all().get().stream()
                 .map(ConsumerGroupListing::groupId)
                 .toList();
         calls.read("groups", () -> admin.describeConsumerGroups(groups).all());
         ListConsumerGroupOffsetsSpec everyPartition = new ListConsumerGroupOffsetsSpec().topicPartitions(null);
-        calls.read("offsets of groups", () -> admin.listConsumerGroupOffsets(
-                        Map.of(GROUP, everyPartition, "billing", everyPartition, "shipping", everyPartition))
-                .all());
-        calls.read("delete offsets", () -> admin.deleteConsumerGroupOffsets(GROUP, Set.of(PARTITION))
-                .all());
+        calls.read(
+                "offsets of groups",
+                () -> admin.listConsumerGroupOffsets(
+                                Map.of(GROUP, everyPartition, "billing", everyPartition, "shipping", everyPartition))
+                        .all());
+        calls.read(
+                "delete offsets",
+                () -> admin.deleteConsumerGroupOffsets(GROUP, Set.of(PARTITION)).all());
         calls.read(
                 "delete group", () -> admin.deleteConsumerGroups(List.of(GROUP)).all());
-        calls.refused("delete an unknown group", () -> admin.deleteConsumerGroups(List.of(GROUP))
-                .all());
+        calls.refused(
+                "delete an unknown group",
+                () -> admin.deleteConsumerGroups(List.of(GROUP)).all());
     }
 
     private static void changeAcls(AdminCalls calls) throws Exception {
@@ -182,11 +200,13 @@ final class KafkaUiPages {
         ClientQuotaEntity entity =
                 new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "bob", ClientQuotaEntity.CLIENT_ID, "app"));
         calls.change("set quota", () -> alterQuota(admin, entity, 1_000_000.0));
-        calls.read("quotas", () -> admin.describeClientQuotas(ClientQuotaFilter.all())
-                .entities());
+        calls.read(
+                "quotas",
+                () -> admin.describeClientQuotas(ClientQuotaFilter.all()).entities());
         calls.change("delete quota", () -> alterQuota(admin, entity, null));
-        calls.read("remaining quotas", () -> admin.describeClientQuotas(ClientQuotaFilter.all())
-                .entities());
+        calls.read(
+                "remaining quotas",
+                () -> admin.describeClientQuotas(ClientQuotaFilter.all()).entities());
     }
 
     private static Object alterQuota(Admin admin, ClientQuotaEntity entity, @Nullable Double bytesPerSecond) {

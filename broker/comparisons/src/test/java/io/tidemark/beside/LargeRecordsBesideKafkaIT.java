@@ -81,8 +81,9 @@ class LargeRecordsBesideKafkaIT {
                     ApiKey.CREATE_TOPICS, "{topics: [{name: 'orders', numPartitions: 3, replicationFactor: 1}]}");
             this.topic = "topicId: '" + created.topics().get(0).topicId() + "'";
             broker.awaitChanges();
-            await("the share coordinator").atMost(Duration.ofMinutes(1)).until(() -> initializeState("shared")
-                    .isEmpty());
+            await("the share coordinator")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> initializeState("shared").isEmpty());
         }
 
         /** @param text Base64, which each request puts into a record */
@@ -128,10 +129,12 @@ class LargeRecordsBesideKafkaIT {
                             + ", topics: [{name: 'orders', partitions: [{partitionIndex: 0}, {partitionIndex: 1}]}]}");
             ask(ApiKey.DELETE_GROUPS, "{groupsNames: [" + group + "]}");
             ask(ApiKey.DELETE_TOPICS, "{timeoutMs: 60000, topics: [{name: 'orders'}]}");
-            await("the deletion of the offsets").atMost(Duration.ofMinutes(1)).until(() -> ((OffsetFetchResponse)
-                            broker.send("", ApiKey.OFFSET_FETCH, 7, "{groupId: " + group + ", topics: null}"))
-                    .topics()
-                    .isEmpty());
+            await("the deletion of the offsets")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> ((OffsetFetchResponse)
+                                    broker.send("", ApiKey.OFFSET_FETCH, 7, "{groupId: " + group + ", topics: null}"))
+                            .topics()
+                            .isEmpty());
         }
 
         private void commit(String text) throws IOException {

@@ -56,9 +56,11 @@ class LocalTieredStorageIT {
                 .config("log.initial.task.delay.ms", "0")
                 .config("log.retention.check.interval.ms", "100")
                 // Each batch gets a segment, which leaves the disk as soon as it is copied.
-                .topic("orders", topic -> topic.config("remote.storage.enable", "true")
-                        .config("internal.segment.bytes", "100")
-                        .config("local.retention.bytes", "1"));
+                .topic(
+                        "orders",
+                        topic -> topic.config("remote.storage.enable", "true")
+                                .config("internal.segment.bytes", "100")
+                                .config("local.retention.bytes", "1"));
     }
 
     @Test

@@ -41,11 +41,13 @@ final class LoginScript {
                                     "dave", info(ScramMechanism.SCRAM_SHA_512), "dave-secret")))
                     .all()
                     .get(20, SECONDS);
-            await("the broker has the users").atMost(20, SECONDS).until(() -> admin.describeUserScramCredentials()
-                    .all()
-                    .get(20, SECONDS)
-                    .keySet()
-                    .containsAll(List.of("carol", "dave")));
+            await("the broker has the users")
+                    .atMost(20, SECONDS)
+                    .until(() -> admin.describeUserScramCredentials()
+                            .all()
+                            .get(20, SECONDS)
+                            .keySet()
+                            .containsAll(List.of("carol", "dave")));
         }
     }
 

@@ -135,8 +135,9 @@ final class QuotaScript {
 
     private void describe() throws Exception {
         // The last change has to reach the broker.
-        await("the removed quota").atMost(20, SECONDS).until(() -> !describe(ClientQuotaFilter.all())
-                .contains("[user=alice]{producer_byte_rate"));
+        await("the removed quota")
+                .atMost(20, SECONDS)
+                .until(() -> !describe(ClientQuotaFilter.all()).contains("[user=alice]{producer_byte_rate"));
         Map<String, ClientQuotaFilterComponent> components = Map.of(
                 "user alice", ClientQuotaFilterComponent.ofEntity("user", "alice"),
                 "default user", ClientQuotaFilterComponent.ofDefaultEntity("user"),
@@ -176,9 +177,11 @@ final class QuotaScript {
         answers.add("fetch above the quota", () -> isDelayedBy("consumer_byte_rate", 1, this::fetch));
         answers.add(
                 "use too much time",
-                () -> isDelayedBy("request_percentage", 0.000_001, connection -> ((MetadataResponse)
-                                connection.ask(ApiKey.METADATA, 9, new MetadataRequest()))
-                        .throttleTimeMs()));
+                () -> isDelayedBy(
+                        "request_percentage",
+                        0.000_001,
+                        connection -> ((MetadataResponse) connection.ask(ApiKey.METADATA, 9, new MetadataRequest()))
+                                .throttleTimeMs()));
         answers.add("produce when the quota is removed", () -> isDelayed(this::produce));
 
         change("controller_mutation_rate", 1.0);
@@ -204,8 +207,9 @@ final class QuotaScript {
                         .map(key -> new ClientQuotaAlteration.Op(key, null))
                         .toList())));
         admin.alterClientQuotas(removals).all().get(20, SECONDS);
-        await("no quota").atMost(20, SECONDS).until(() -> describe(ClientQuotaFilter.all())
-                .isEmpty());
+        await("no quota")
+                .atMost(20, SECONDS)
+                .until(() -> describe(ClientQuotaFilter.all()).isEmpty());
     }
 
     /** Sets or removes a quota of clients without a login, and waits until the broker has the change. */

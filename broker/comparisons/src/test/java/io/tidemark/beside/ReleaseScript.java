@@ -92,10 +92,11 @@ final class ReleaseScript implements AutoCloseable {
     private void set(ConfigResource resource, String setting) throws Exception {
         AlterConfigOp change = new AlterConfigOp(entry(setting), AlterConfigOp.OpType.SET);
         AlterConfigsOptions options = new AlterConfigsOptions().validateOnly(true);
-        note("set " + resource.type() + " " + setting, () -> admin.incrementalAlterConfigs(
-                        Map.of(resource, List.of(change)), options)
-                .all()
-                .get());
+        note(
+                "set " + resource.type() + " " + setting,
+                () -> admin.incrementalAlterConfigs(Map.of(resource, List.of(change)), options)
+                        .all()
+                        .get());
     }
 
     private static ConfigEntry entry(String setting) {
@@ -132,9 +133,10 @@ final class ReleaseScript implements AutoCloseable {
                 client(Map.of("acks", acks, "retries", retries)), new StringSerializer(), new StringSerializer())) {
             for (int days = -1; days <= 1; days++) {
                 long timeMs = System.currentTimeMillis() + Duration.ofDays(days).toMillis();
-                note("send to " + topic + " with acks=" + acks + " on day " + days, () -> producer.send(
-                                new ProducerRecord<>(topic, 0, timeMs, "key", "book"))
-                        .get());
+                note(
+                        "send to " + topic + " with acks=" + acks + " on day " + days,
+                        () -> producer.send(new ProducerRecord<>(topic, 0, timeMs, "key", "book"))
+                                .get());
             }
         }
     }

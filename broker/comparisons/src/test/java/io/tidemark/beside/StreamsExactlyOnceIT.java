@@ -54,10 +54,12 @@ class StreamsExactlyOnceIT {
                 .brokers(BROKERS)
                 .config("group.min.session.timeout.ms", "1000")
                 .config("transaction.abort.timed.out.transaction.cleanup.interval.ms", "500")
-                .topic(StreamsCounter.WORDS, topic -> topic.partitions(PARTITIONS)
-                        .config("min.insync.replicas", "2"))
-                .topic(StreamsCounter.COUNTS, topic -> topic.partitions(PARTITIONS)
-                        .config("min.insync.replicas", "2"))
+                .topic(
+                        StreamsCounter.WORDS,
+                        topic -> topic.partitions(PARTITIONS).config("min.insync.replicas", "2"))
+                .topic(
+                        StreamsCounter.COUNTS,
+                        topic -> topic.partitions(PARTITIONS).config("min.insync.replicas", "2"))
                 .start()) {
             cluster = all;
             CountsReader committed = new CountsReader(cluster, "read_committed");
@@ -91,14 +93,18 @@ class StreamsExactlyOnceIT {
                         everything.size() - committed.size());
             }
             assertThat(committed.counts().keySet()).isEqualTo(sentByKey.keySet());
-            committed.counts().forEach((key, counts) -> assertThat(counts)
-                    .as("counts of %s, with seed %d", key, SEED)
-                    .isEqualTo(LongStream.rangeClosed(1, sentByKey.get(key))
-                            .boxed()
-                            .toList()));
-            everything.counts().forEach((key, counts) -> assertThat(counts)
-                    .as("counts of %s including aborted ones", key)
-                    .containsAll(committed.counts().get(key)));
+            committed
+                    .counts()
+                    .forEach((key, counts) -> assertThat(counts)
+                            .as("counts of %s, with seed %d", key, SEED)
+                            .isEqualTo(LongStream.rangeClosed(1, sentByKey.get(key))
+                                    .boxed()
+                                    .toList()));
+            everything
+                    .counts()
+                    .forEach((key, counts) -> assertThat(counts)
+                            .as("counts of %s including aborted ones", key)
+                            .containsAll(committed.counts().get(key)));
         }
     }
 

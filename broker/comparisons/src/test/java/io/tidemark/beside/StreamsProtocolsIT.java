@@ -67,10 +67,12 @@ class StreamsProtocolsIT {
                 WordCount instance = new WordCount(cluster.bootstrapServers(), "streams", folder)) {
             await("the instance runs").atMost(PATIENCE).until(instance::isRunning);
             // The coordinator learns with a later heartbeat that the instance has all of its tasks.
-            await("the group is stable").atMost(PATIENCE).until(() -> cluster.group(WordCount.APPLICATION)
-                    .snapshot()
-                    .state()
-                    .equals("Stable"));
+            await("the group is stable")
+                    .atMost(PATIENCE)
+                    .until(() -> cluster.group(WordCount.APPLICATION)
+                            .snapshot()
+                            .state()
+                            .equals("Stable"));
 
             StreamsGroupDescription group = admin.describeStreamsGroups(List.of(WordCount.APPLICATION))
                     .all()
@@ -78,10 +80,11 @@ class StreamsProtocolsIT {
                     .get(WordCount.APPLICATION);
 
             assertThat(group.groupState()).isEqualTo(GroupState.STABLE);
-            assertThat(group.members()).singleElement().satisfies(member -> assertThat(
-                            member.assignment().activeTasks())
-                    .flatExtracting(tasks -> tasks.partitions())
-                    .hasSize(8));
+            assertThat(group.members())
+                    .singleElement()
+                    .satisfies(member -> assertThat(member.assignment().activeTasks())
+                            .flatExtracting(tasks -> tasks.partitions())
+                            .hasSize(8));
             assertThat(group.subtopologies())
                     .flatExtracting(
                             subtopology -> subtopology.stateChangelogTopics().keySet())
@@ -92,8 +95,9 @@ class StreamsProtocolsIT {
             assertThat(group.subtopologies())
                     .extracting(StreamsGroupSubtopologyDescription::subtopologyId)
                     .containsExactly("0", "1");
-            assertThat(admin.listGroups().all().get()).singleElement().satisfies(listed -> assertThat(listed.type())
-                    .hasToString("Optional[Streams]"));
+            assertThat(admin.listGroups().all().get())
+                    .singleElement()
+                    .satisfies(listed -> assertThat(listed.type()).hasToString("Optional[Streams]"));
         }
     }
 

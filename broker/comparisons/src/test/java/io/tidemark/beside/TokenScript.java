@@ -69,8 +69,9 @@ final class TokenScript {
     private DelegationToken token(Admin admin, CreateDelegationTokenOptions options) throws Exception {
         DelegationToken token =
                 admin.createDelegationToken(options).delegationToken().get(20, SECONDS);
-        await("the token").atMost(20, SECONDS).until(() -> known(alice)
-                .contains(token.tokenInfo().tokenId()));
+        await("the token")
+                .atMost(20, SECONDS)
+                .until(() -> known(alice).contains(token.tokenInfo().tokenId()));
         return token;
     }
 
@@ -118,8 +119,9 @@ final class TokenScript {
             alice.expireDelegationToken(own.hmac(), new ExpireDelegationTokenOptions().expiryTimePeriodMs(-1))
                     .expiryTimestamp()
                     .get(20, SECONDS);
-            await("the token is removed").atMost(20, SECONDS).until(() -> !known(alice)
-                    .contains(own.tokenInfo().tokenId()));
+            await("the token is removed")
+                    .atMost(20, SECONDS)
+                    .until(() -> !known(alice).contains(own.tokenInfo().tokenId()));
             return "done";
         });
         answers.add("renew expired", () -> renew(alice, own.hmac(), -1));

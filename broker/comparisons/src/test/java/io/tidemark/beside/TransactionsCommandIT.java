@@ -109,8 +109,9 @@ class TransactionsCommandIT {
             cluster.clock().advance(Duration.ofMinutes(30));
 
             await("a marker is held back").atMost(PATIENCE).until(() -> held.triggerCount() > 0);
-            assertThat(tool.run("list")).singleElement().satisfies(row -> assertThat(row)
-                    .containsEntry("TransactionState", "PrepareCommit"));
+            assertThat(tool.run("list"))
+                    .singleElement()
+                    .satisfies(row -> assertThat(row).containsEntry("TransactionState", "PrepareCommit"));
             assertThat(describe("payments"))
                     .containsEntry("CoordinatorId", "" + coordinator)
                     .containsEntry("TopicPartitions", "orders-0");
@@ -139,13 +140,15 @@ class TransactionsCommandIT {
         // between.
         awaitState("payments", "CompleteAbort");
         List<Map<String, String>> found = findHanging();
-        assertThat(found).singleElement().satisfies(row -> assertThat(row)
-                .containsEntry("Topic", "orders")
-                .containsEntry("Partition", "0")
-                .containsEntry("ProducerId", "" + orphan.producerId())
-                .containsEntry("ProducerEpoch", "" + orphan.producerEpoch())
-                .containsEntry("StartOffset", "0")
-                .containsEntry("Duration(min)", "16"));
+        assertThat(found)
+                .singleElement()
+                .satisfies(row -> assertThat(row)
+                        .containsEntry("Topic", "orders")
+                        .containsEntry("Partition", "0")
+                        .containsEntry("ProducerId", "" + orphan.producerId())
+                        .containsEntry("ProducerEpoch", "" + orphan.producerEpoch())
+                        .containsEntry("StartOffset", "0")
+                        .containsEntry("Duration(min)", "16"));
         assertThat(tool.run("find-hanging", "--broker-id", "" + orders.leader()))
                 .isEqualTo(found);
         assertThat(tool.run("find-hanging", "--topic", "orders", "--partition", "0"))

@@ -47,42 +47,47 @@ public final class ErrorResponses {
 
     public static UpdateFeaturesResponse updateFeatures(UpdateFeaturesRequest request, ErrorCode error) {
         UpdateFeaturesResponse response = new UpdateFeaturesResponse().setErrorCode(error.code());
-        request.featureUpdates().forEach(update -> response.results()
-                .add(new UpdateFeaturesResponse.UpdatableFeatureResult()
-                        .setFeature(update.feature())
-                        .setErrorCode(error.code())));
+        request.featureUpdates()
+                .forEach(update -> response.results()
+                        .add(new UpdateFeaturesResponse.UpdatableFeatureResult()
+                                .setFeature(update.feature())
+                                .setErrorCode(error.code())));
         return response;
     }
 
     public static ApiMessage createTopics(CreateTopicsRequest request, ErrorCode error) {
         CreateTopicsResponse response = new CreateTopicsResponse();
-        request.topics().forEach(topic -> response.topics()
-                .add(new CreateTopicsResponse.CreatableTopicResult()
-                        .setName(topic.name())
-                        .setErrorCode(error.code())));
+        request.topics()
+                .forEach(topic -> response.topics()
+                        .add(new CreateTopicsResponse.CreatableTopicResult()
+                                .setName(topic.name())
+                                .setErrorCode(error.code())));
         return response;
     }
 
     public static ApiMessage deleteTopics(DeleteTopicsRequest request, ErrorCode error) {
         DeleteTopicsResponse response = new DeleteTopicsResponse();
-        request.topics().forEach(topic -> response.responses()
-                .add(new DeleteTopicsResponse.DeletableTopicResult()
-                        .setName(topic.name())
-                        .setTopicId(topic.topicId())
-                        .setErrorCode(error.code())));
-        request.topicNames().forEach(name -> response.responses()
-                .add(new DeleteTopicsResponse.DeletableTopicResult()
-                        .setName(name)
-                        .setErrorCode(error.code())));
+        request.topics()
+                .forEach(topic -> response.responses()
+                        .add(new DeleteTopicsResponse.DeletableTopicResult()
+                                .setName(topic.name())
+                                .setTopicId(topic.topicId())
+                                .setErrorCode(error.code())));
+        request.topicNames()
+                .forEach(name -> response.responses()
+                        .add(new DeleteTopicsResponse.DeletableTopicResult()
+                                .setName(name)
+                                .setErrorCode(error.code())));
         return response;
     }
 
     public static ApiMessage createPartitions(CreatePartitionsRequest request, ErrorCode error) {
         CreatePartitionsResponse response = new CreatePartitionsResponse();
-        request.topics().forEach(topic -> response.results()
-                .add(new CreatePartitionsResponse.CreatePartitionsTopicResult()
-                        .setName(topic.name())
-                        .setErrorCode(error.code())));
+        request.topics()
+                .forEach(topic -> response.results()
+                        .add(new CreatePartitionsResponse.CreatePartitionsTopicResult()
+                                .setName(topic.name())
+                                .setErrorCode(error.code())));
         return response;
     }
 
@@ -93,10 +98,11 @@ public final class ErrorResponses {
             for (ElectLeadersRequest.TopicPartitions topic : asked) {
                 ElectLeadersResponse.ReplicaElectionResult result =
                         new ElectLeadersResponse.ReplicaElectionResult().setTopic(topic.topic());
-                topic.partitions().forEach(partition -> result.partitionResult()
-                        .add(new ElectLeadersResponse.PartitionResult()
-                                .setPartitionId(partition)
-                                .setErrorCode(error.code())));
+                topic.partitions()
+                        .forEach(partition -> result.partitionResult()
+                                .add(new ElectLeadersResponse.PartitionResult()
+                                        .setPartitionId(partition)
+                                        .setErrorCode(error.code())));
                 response.replicaElectionResults().add(result);
             }
         }
@@ -118,11 +124,12 @@ public final class ErrorResponses {
         request.topics().forEach(topic -> {
             AlterPartitionReassignmentsResponse.ReassignableTopicResponse result =
                     new AlterPartitionReassignmentsResponse.ReassignableTopicResponse().setName(topic.name());
-            topic.partitions().forEach(partition -> result.partitions()
-                    .add(new AlterPartitionReassignmentsResponse.ReassignablePartitionResponse()
-                            .setPartitionIndex(partition.partitionIndex())
-                            .setErrorCode(error.code())
-                            .setErrorMessage(null)));
+            topic.partitions()
+                    .forEach(partition -> result.partitions()
+                            .add(new AlterPartitionReassignmentsResponse.ReassignablePartitionResponse()
+                                    .setPartitionIndex(partition.partitionIndex())
+                                    .setErrorCode(error.code())
+                                    .setErrorMessage(null)));
             response.responses().add(result);
         });
         return response;
@@ -144,35 +151,39 @@ public final class ErrorResponses {
 
     public static ApiMessage alterConfigs(IncrementalAlterConfigsRequest request, ErrorCode error) {
         IncrementalAlterConfigsResponse response = new IncrementalAlterConfigsResponse();
-        request.resources().forEach(resource -> response.responses()
-                .add(new IncrementalAlterConfigsResponse.AlterConfigsResourceResponse()
-                        .setResourceType(resource.resourceType())
-                        .setResourceName(resource.resourceName())
-                        .setErrorCode(error.code())));
+        request.resources()
+                .forEach(resource -> response.responses()
+                        .add(new IncrementalAlterConfigsResponse.AlterConfigsResourceResponse()
+                                .setResourceType(resource.resourceType())
+                                .setResourceName(resource.resourceName())
+                                .setErrorCode(error.code())));
         return response;
     }
 
     public static ApiMessage replaceConfigs(AlterConfigsRequest request, ErrorCode error) {
         AlterConfigsResponse response = new AlterConfigsResponse();
-        request.resources().forEach(resource -> response.responses()
-                .add(new AlterConfigsResponse.AlterConfigsResourceResponse()
-                        .setResourceType(resource.resourceType())
-                        .setResourceName(resource.resourceName())
-                        .setErrorCode(error.code())));
+        request.resources()
+                .forEach(resource -> response.responses()
+                        .add(new AlterConfigsResponse.AlterConfigsResourceResponse()
+                                .setResourceType(resource.resourceType())
+                                .setResourceName(resource.resourceName())
+                                .setErrorCode(error.code())));
         return response;
     }
 
     public static ApiMessage createAcls(CreateAclsRequest request, ErrorCode error) {
         CreateAclsResponse response = new CreateAclsResponse();
-        request.creations().forEach(creation -> response.results()
-                .add(new CreateAclsResponse.AclCreationResult().setErrorCode(error.code())));
+        request.creations()
+                .forEach(creation ->
+                        response.results().add(new CreateAclsResponse.AclCreationResult().setErrorCode(error.code())));
         return response;
     }
 
     public static ApiMessage deleteAcls(DeleteAclsRequest request, ErrorCode error) {
         DeleteAclsResponse response = new DeleteAclsResponse();
-        request.filters().forEach(filter -> response.filterResults()
-                .add(new DeleteAclsResponse.DeleteAclsFilterResult().setErrorCode(error.code())));
+        request.filters()
+                .forEach(filter -> response.filterResults()
+                        .add(new DeleteAclsResponse.DeleteAclsFilterResult().setErrorCode(error.code())));
         return response;
     }
 
@@ -195,10 +206,11 @@ public final class ErrorResponses {
             AlterClientQuotasResponse.EntryData result = new AlterClientQuotasResponse.EntryData()
                     .setErrorCode(error.code())
                     .setErrorMessage(null);
-            entry.entity().forEach(part -> result.entity()
-                    .add(new AlterClientQuotasResponse.EntityData()
-                            .setEntityType(part.entityType())
-                            .setEntityName(part.entityName())));
+            entry.entity()
+                    .forEach(part -> result.entity()
+                            .add(new AlterClientQuotasResponse.EntityData()
+                                    .setEntityType(part.entityType())
+                                    .setEntityName(part.entityName())));
             response.entries().add(result);
         }
         return response;

@@ -82,8 +82,9 @@ final class AclChanges {
 
     private static CreateAclsResponse refuseAll(CreateAclsRequest request, ErrorCode error, String message) {
         CreateAclsResponse response = new CreateAclsResponse();
-        request.creations().forEach(creation -> response.results()
-                .add(new AclCreationResult().setErrorCode(error.code()).setErrorMessage(message)));
+        request.creations()
+                .forEach(creation -> response.results()
+                        .add(new AclCreationResult().setErrorCode(error.code()).setErrorMessage(message)));
         return response;
     }
 

@@ -40,10 +40,11 @@ final class ClientQuotaChanges {
             }
             AlterClientQuotasResponse.EntryData result =
                     new AlterClientQuotasResponse.EntryData().setErrorMessage(null);
-            entry.entity().forEach(part -> result.entity()
-                    .add(new AlterClientQuotasResponse.EntityData()
-                            .setEntityType(part.entityType())
-                            .setEntityName(part.entityName())));
+            entry.entity()
+                    .forEach(part -> result.entity()
+                            .add(new AlterClientQuotasResponse.EntityData()
+                                    .setEntityType(part.entityType())
+                                    .setEntityName(part.entityName())));
             response.entries().add(result);
             try {
                 require(

@@ -210,17 +210,19 @@ public final class Controller {
                 .setControllerId(request.controllerId())
                 .setIncarnationId(request.incarnationId())
                 .setZkMigrationReady(request.zkMigrationReady());
-        request.listeners().forEach(listener -> record.endPoints()
-                .add(new RegisterControllerRecord.ControllerEndpoint()
-                        .setName(listener.name())
-                        .setHost(listener.host())
-                        .setPort(listener.port())
-                        .setSecurityProtocol(BrokerControl.knownProtocol(listener.securityProtocol()))));
-        request.features().forEach(feature -> record.features()
-                .add(new RegisterControllerRecord.ControllerFeature()
-                        .setName(feature.name())
-                        .setMinSupportedVersion(feature.minSupportedVersion())
-                        .setMaxSupportedVersion(feature.maxSupportedVersion())));
+        request.listeners()
+                .forEach(listener -> record.endPoints()
+                        .add(new RegisterControllerRecord.ControllerEndpoint()
+                                .setName(listener.name())
+                                .setHost(listener.host())
+                                .setPort(listener.port())
+                                .setSecurityProtocol(BrokerControl.knownProtocol(listener.securityProtocol()))));
+        request.features()
+                .forEach(feature -> record.features()
+                        .add(new RegisterControllerRecord.ControllerFeature()
+                                .setName(feature.name())
+                                .setMinSupportedVersion(feature.minSupportedVersion())
+                                .setMaxSupportedVersion(feature.maxSupportedVersion())));
         return new CommandResult<>(List.of(record), new ControllerRegistrationResponse());
     }
 

@@ -204,7 +204,8 @@ public final class EffectiveConfigs {
         if (!key.synonyms().isEmpty()) {
             addSynonyms(key.synonyms().getFirst().name(), layers, synonyms);
         }
-        Source source = synonyms.isEmpty() ? Source.DEFAULT : synonyms.getFirst().source();
+        Source source =
+                synonyms.isEmpty() ? Source.DEFAULT : synonyms.getFirst().source();
         String set = shown(key, setText(key, overrides, layers));
         return new ConfigEntry(key, set == null ? key.defaultText() : set, source, false, synonyms);
     }
@@ -366,8 +367,9 @@ public final class EffectiveConfigs {
             if (defaultText != null) {
                 synonyms.add(new ConfigEntry.Synonym(brokerName, defaultText, Source.DEFAULT));
             }
-            ConfigEntry.Synonym first =
-                    synonyms.isEmpty() ? new ConfigEntry.Synonym(key.name(), null, Source.DEFAULT) : synonyms.getFirst();
+            ConfigEntry.Synonym first = synonyms.isEmpty()
+                    ? new ConfigEntry.Synonym(key.name(), null, Source.DEFAULT)
+                    : synonyms.getFirst();
             boolean isSet = release.group().has(key.name()) ? first.source() != Source.DEFAULT : text != null;
             if (isSet || release.group().isListed(key)) {
                 entries.add(new ConfigEntry(key, shown(key, first.value()), first.source(), false, synonyms));

@@ -56,8 +56,11 @@ final class LeaderElections {
         if (asked != null) {
             for (ElectLeadersRequest.TopicPartitions topic : asked) {
                 ReplicaElectionResult result = new ReplicaElectionResult().setTopic(topic.topic());
-                topic.partitions().forEach(partition -> result.partitionResult()
-                        .add(new PartitionResult().setPartitionId(partition).setErrorCode(error)));
+                topic.partitions()
+                        .forEach(partition -> result.partitionResult()
+                                .add(new PartitionResult()
+                                        .setPartitionId(partition)
+                                        .setErrorCode(error)));
                 response.replicaElectionResults().add(result);
             }
         }

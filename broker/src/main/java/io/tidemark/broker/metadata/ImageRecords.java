@@ -103,17 +103,19 @@ public final class ImageRecords {
                 .setInControlledShutdown(broker.inControlledShutdown())
                 .setLogDirs(broker.logDirectories())
                 .setCordonedLogDirs(broker.cordonedLogDirectories());
-        broker.endpoints().forEach(endpoint -> record.endPoints()
-                .add(new RegisterBrokerRecord.BrokerEndpoint()
-                        .setName(endpoint.listener())
-                        .setHost(endpoint.host())
-                        .setPort(endpoint.port())
-                        .setSecurityProtocol(endpoint.securityProtocol().id())));
-        broker.features().forEach((name, range) -> record.features()
-                .add(new RegisterBrokerRecord.BrokerFeature()
-                        .setName(name)
-                        .setMinSupportedVersion(range.min())
-                        .setMaxSupportedVersion(range.max())));
+        broker.endpoints()
+                .forEach(endpoint -> record.endPoints()
+                        .add(new RegisterBrokerRecord.BrokerEndpoint()
+                                .setName(endpoint.listener())
+                                .setHost(endpoint.host())
+                                .setPort(endpoint.port())
+                                .setSecurityProtocol(endpoint.securityProtocol().id())));
+        broker.features()
+                .forEach((name, range) -> record.features()
+                        .add(new RegisterBrokerRecord.BrokerFeature()
+                                .setName(name)
+                                .setMinSupportedVersion(range.min())
+                                .setMaxSupportedVersion(range.max())));
         return record;
     }
 
@@ -123,17 +125,21 @@ public final class ImageRecords {
                 .setControllerId(controller.id())
                 .setIncarnationId(controller.incarnationId())
                 .setZkMigrationReady(false);
-        controller.endpoints().forEach(endpoint -> record.endPoints()
-                .add(new RegisterControllerRecord.ControllerEndpoint()
-                        .setName(endpoint.listener())
-                        .setHost(endpoint.host())
-                        .setPort(endpoint.port())
-                        .setSecurityProtocol(endpoint.securityProtocol().id())));
-        controller.features().forEach((name, range) -> record.features()
-                .add(new RegisterControllerRecord.ControllerFeature()
-                        .setName(name)
-                        .setMinSupportedVersion(range.min())
-                        .setMaxSupportedVersion(range.max())));
+        controller
+                .endpoints()
+                .forEach(endpoint -> record.endPoints()
+                        .add(new RegisterControllerRecord.ControllerEndpoint()
+                                .setName(endpoint.listener())
+                                .setHost(endpoint.host())
+                                .setPort(endpoint.port())
+                                .setSecurityProtocol(endpoint.securityProtocol().id())));
+        controller
+                .features()
+                .forEach((name, range) -> record.features()
+                        .add(new RegisterControllerRecord.ControllerFeature()
+                                .setName(name)
+                                .setMinSupportedVersion(range.min())
+                                .setMaxSupportedVersion(range.max())));
         return record;
     }
 

@@ -59,17 +59,19 @@ final class ControllerRegistrar {
                 .setControllerId(self.id())
                 .setIncarnationId(self.incarnationId())
                 .setZkMigrationReady(false);
-        self.endpoints().forEach(endpoint -> request.listeners()
-                .add(new ControllerRegistrationRequest.Listener()
-                        .setName(endpoint.listener())
-                        .setHost(endpoint.host())
-                        .setPort(endpoint.port())
-                        .setSecurityProtocol(endpoint.securityProtocol().id())));
-        self.features().forEach((name, range) -> request.features()
-                .add(new ControllerRegistrationRequest.Feature()
-                        .setName(name)
-                        .setMinSupportedVersion(range.min())
-                        .setMaxSupportedVersion(range.max())));
+        self.endpoints()
+                .forEach(endpoint -> request.listeners()
+                        .add(new ControllerRegistrationRequest.Listener()
+                                .setName(endpoint.listener())
+                                .setHost(endpoint.host())
+                                .setPort(endpoint.port())
+                                .setSecurityProtocol(endpoint.securityProtocol().id())));
+        self.features()
+                .forEach((name, range) -> request.features()
+                        .add(new ControllerRegistrationRequest.Feature()
+                                .setName(name)
+                                .setMinSupportedVersion(range.min())
+                                .setMaxSupportedVersion(range.max())));
         return request;
     }
 

@@ -101,9 +101,13 @@ public final class HostedPartitions implements MetadataListener {
         List<LogDirectory> opened = List.copyOf(directories);
         this.logs = new ReplicaLogs(brokerId, brokerEpoch, doors, opened, controller, brokerConfig);
         this.checkpoints = new OffsetCheckpoints(opened);
-        this.upkeep =
-                new ReplicaUpkeep(brokerId, partitions, checkpoints, settings, doors, () -> configs.nodeValues(image)
-                        .intValue(BrokerConfigs.PRODUCER_ID_EXPIRATION_MS));
+        this.upkeep = new ReplicaUpkeep(
+                brokerId,
+                partitions,
+                checkpoints,
+                settings,
+                doors,
+                () -> configs.nodeValues(image).intValue(BrokerConfigs.PRODUCER_ID_EXPIRATION_MS));
         for (LogDirectory directory : opened) {
             directory.health().onOffline(() -> onOffline(directory));
         }

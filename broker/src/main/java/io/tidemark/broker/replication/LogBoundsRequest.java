@@ -60,7 +60,8 @@ final class LogBoundsRequest {
                 && lastTieredOffset != null
                 && remote != null
                 && partition.partition().leaderEpoch() == partition.leaderEpoch()) {
-            int lastEpoch = lastTiered.topics().getFirst().partitions().getFirst().leaderEpoch();
+            int lastEpoch =
+                    lastTiered.topics().getFirst().partitions().getFirst().leaderEpoch();
             remote.rebuild(new RemoteTier.LeaderTiers(startOffset, localStartOffset, lastTieredOffset, lastEpoch));
         }
     }

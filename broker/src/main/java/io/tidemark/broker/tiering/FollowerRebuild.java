@@ -77,9 +77,12 @@ record FollowerRebuild(
                         calls.run(Operation.READ, segment, () -> calls.reader().producerSnapshot(segment)))
                 .orElseGet(
                         () -> CompletableFuture.completedFuture(calls.reader().withoutProducers()));
-        return producers.thenCompose(state -> calls.run(Operation.READ, cut, () -> calls.reader()
-                        .read(cut, offset, leader.localStartOffset(), Integer.MAX_VALUE)
-                        .toByteBuf())
+        return producers.thenCompose(state -> calls.run(
+                        Operation.READ,
+                        cut,
+                        () -> calls.reader()
+                                .read(cut, offset, leader.localStartOffset(), Integer.MAX_VALUE)
+                                .toByteBuf())
                 .thenAccept(batches -> restart(offset, epochStarts, state, batches, leaderEpoch)));
     }
 

@@ -187,9 +187,10 @@ final class RemoteReads {
             if (span.segment().maxTimestampMs() >= timestamp
                     && span.startOffset() < partition.log().localStartOffset()) {
                 return with.calls()
-                        .run(Operation.READ, span.segment(), () -> with.calls()
-                                .reader()
-                                .offsetForTimestamp(span, timestamp))
+                        .run(
+                                Operation.READ,
+                                span.segment(),
+                                () -> with.calls().reader().offsetForTimestamp(span, timestamp))
                         .thenCompose(found -> found.isPresent() || !with.hosts(partition)
                                 ? CompletableFuture.completedFuture(found)
                                 : search(timestamp, span.endOffset()));

@@ -103,13 +103,12 @@ class DelegationTokensDifferentialTest {
         Map<String, Integer> errors = new LinkedHashMap<>();
         for (int step = 0; step < 3_000; step++) {
             nowMs += random.nextInt(300);
-            String outcome =
-                    switch (random.nextInt(5)) {
-                        case 0 -> create();
-                        case 1, 2 -> renew();
-                        case 3 -> expire();
-                        default -> removeExpired();
-                    };
+            String outcome = switch (random.nextInt(5)) {
+                case 0 -> create();
+                case 1, 2 -> renew();
+                case 3 -> expire();
+                default -> removeExpired();
+            };
             errors.merge(outcome, 1, Integer::sum);
         }
         // Nothing, INVALID_PRINCIPAL_TYPE, and unknown, expired and foreign tokens.

@@ -37,11 +37,12 @@ class DirectoryChangesTest {
                 .setIncarnationId(new Uuid(1, 1))
                 .setLogDirs(List.of(directories))
                 .setPreviousBrokerEpoch(-1);
-        ControllerFeatures.supported().forEach((name, range) -> request.features()
-                .add(new BrokerRegistrationRequest.Feature()
-                        .setName(name)
-                        .setMinSupportedVersion(range.min())
-                        .setMaxSupportedVersion(range.max())));
+        ControllerFeatures.supported()
+                .forEach((name, range) -> request.features()
+                        .add(new BrokerRegistrationRequest.Feature()
+                                .setName(name)
+                                .setMinSupportedVersion(range.min())
+                                .setMaxSupportedVersion(range.max())));
         assertThat(fixture.commit(fixture.controller.registerBroker(request, fixture.nowMs))
                         .errorCode())
                 .isZero();

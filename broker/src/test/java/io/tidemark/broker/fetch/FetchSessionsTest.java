@@ -99,9 +99,11 @@ class FetchSessionsTest {
     void divergingEpochIsTold() {
         int id = openSession(0);
 
-        FetchResponse response = answer(open(next(id, 1)), item -> quiet(item, 0)
-                .setDivergingEpoch(
-                        new FetchResponse.EpochEndOffset().setEpoch(1).setEndOffset(4)));
+        FetchResponse response = answer(
+                open(next(id, 1)),
+                item -> quiet(item, 0)
+                        .setDivergingEpoch(
+                                new FetchResponse.EpochEndOffset().setEpoch(1).setEndOffset(4)));
 
         assertThat(partitionsOf(response)).containsExactly(0);
     }

@@ -117,8 +117,9 @@ final class DamagedBatches {
                     "attributes 0x" + Integer.toHexString(attribute),
                     b -> b.setShort(ATTRIBUTES, attribute < 8 ? attribute : attribute | codec.id));
         }
-        add("append time, max timestamp -1", b -> b.setShort(ATTRIBUTES, 8 | codec.id)
-                .setLong(MAX_TIMESTAMP, -1));
+        add(
+                "append time, max timestamp -1",
+                b -> b.setShort(ATTRIBUTES, 8 | codec.id).setLong(MAX_TIMESTAMP, -1));
         add("a producer without a sequence", b -> b.setLong(PRODUCER_ID, 5).setShort(EPOCH, 0));
         add("a producer without an epoch", b -> b.setLong(PRODUCER_ID, 6).setInt(SEQUENCE, 0));
         add("a sequence without a producer", b -> b.setInt(SEQUENCE, 7));

@@ -106,8 +106,9 @@ class KafkaFilesTest {
             MemoryRecords records = MemoryRecords.readableRecords(
                     bench.log.reader().read(1, 1000, 2, true).toByteBuf().nioBuffer());
 
-            assertThat(records.records()).singleElement().satisfies(record -> assertThat(record.offset())
-                    .isEqualTo(1));
+            assertThat(records.records())
+                    .singleElement()
+                    .satisfies(record -> assertThat(record.offset()).isEqualTo(1));
         }
     }
 }

@@ -372,9 +372,10 @@ class NettyNetworkTest {
                     return null;
                 });
                 // The operating system releases a closed listener only when the loop next selects its sockets.
-                await("refusal").atMost(30, SECONDS).untilAsserted(() -> assertThatThrownBy(
-                                () -> new Socket(HOST, reservation.port()).close())
-                        .isInstanceOf(ConnectException.class));
+                await("refusal")
+                        .atMost(30, SECONDS)
+                        .untilAsserted(() -> assertThatThrownBy(() -> new Socket(HOST, reservation.port()).close())
+                                .isInstanceOf(ConnectException.class));
             }
         }
     }

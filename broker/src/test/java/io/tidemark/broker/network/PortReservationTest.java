@@ -51,8 +51,9 @@ class PortReservationTest {
     @Test
     void aListenerBindsTheReservedPortWithoutSharingIt() throws IOException {
         int port = closedLater(PortReservation.reserve(HOST, 0)).port();
-        await("a closed port").untilAsserted(() -> assertThatThrownBy(() -> new Socket(HOST, port).close())
-                .isInstanceOf(ConnectException.class));
+        await("a closed port")
+                .untilAsserted(() ->
+                        assertThatThrownBy(() -> new Socket(HOST, port).close()).isInstanceOf(ConnectException.class));
         ServerSocket listener = closedLater(new ServerSocket());
         listener.setReuseAddress(false);
 

@@ -109,8 +109,9 @@ class BoundedPatternTest {
 
         // The least size of a stack depends on the system.
         assertThat(catchThrowable(compiling::get))
-                .satisfiesAnyOf(failure -> assertThat(failure).isNull(), failure -> assertThat(failure)
-                        .hasCauseInstanceOf(PatternSyntaxException.class));
+                .satisfiesAnyOf(
+                        failure -> assertThat(failure).isNull(),
+                        failure -> assertThat(failure).hasCauseInstanceOf(PatternSyntaxException.class));
     }
 
     @Test

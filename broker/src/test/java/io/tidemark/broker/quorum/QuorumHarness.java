@@ -309,17 +309,18 @@ final class QuorumHarness implements AutoCloseable {
             if (isCut()) {
                 return;
             }
-            to.loop().execute(() -> to.router()
-                    .call(
-                            request,
-                            KafkaPrincipal.ANONYMOUS,
-                            "CONTROLLER",
-                            response -> home.execute(() -> {
-                                if (!answered[0] && response != null && !isCut()) {
-                                    answered[0] = true;
-                                    reply.onResponse(response);
-                                }
-                            })));
+            to.loop()
+                    .execute(() -> to.router()
+                            .call(
+                                    request,
+                                    KafkaPrincipal.ANONYMOUS,
+                                    "CONTROLLER",
+                                    response -> home.execute(() -> {
+                                        if (!answered[0] && response != null && !isCut()) {
+                                            answered[0] = true;
+                                            reply.onResponse(response);
+                                        }
+                                    })));
         }
 
         private boolean isCut() {

@@ -271,15 +271,19 @@ final class SimulatedVoter {
                 perform(node().onNoReply(to, request, quorum.nowMs()));
             }
         });
-        quorum.send(id, to, request, () -> quorum.voter(to)
-                .serve(
-                        request,
-                        reply -> quorum.send(to, id, reply, () -> {
-                            if (!isSettled[0] && raft != null && askedIn == life) {
-                                isSettled[0] = true;
-                                perform(node().onReply(to, request, reply, quorum.nowMs()));
-                            }
-                        })));
+        quorum.send(
+                id,
+                to,
+                request,
+                () -> quorum.voter(to)
+                        .serve(
+                                request,
+                                reply -> quorum.send(to, id, reply, () -> {
+                                    if (!isSettled[0] && raft != null && askedIn == life) {
+                                        isSettled[0] = true;
+                                        perform(node().onReply(to, request, reply, quorum.nowMs()));
+                                    }
+                                })));
     }
 
     /** Receives an answer. */
@@ -330,18 +334,22 @@ final class SimulatedVoter {
         long end = log.endOffset();
         int lastEpoch = log.lastEpoch();
         int askedIn = life;
-        quorum.send(id, target, "fetch", () -> quorum.voter(target)
-                .serveFetch(
-                        settings.self(),
-                        epoch,
-                        end,
-                        lastEpoch,
-                        true,
-                        reply -> quorum.send(target, id, reply, () -> {
-                            if (raft != null && askedIn == life && number == fetchNumber) {
-                                onFetched(target, epoch, reply);
-                            }
-                        })));
+        quorum.send(
+                id,
+                target,
+                "fetch",
+                () -> quorum.voter(target)
+                        .serveFetch(
+                                settings.self(),
+                                epoch,
+                                end,
+                                lastEpoch,
+                                true,
+                                reply -> quorum.send(target, id, reply, () -> {
+                                    if (raft != null && askedIn == life && number == fetchNumber) {
+                                        onFetched(target, epoch, reply);
+                                    }
+                                })));
     }
 
     /** The response to a fetch. */

@@ -130,8 +130,11 @@ class ProduceValidatorTest {
         assertRejected(ErrorCode.INVALID_RECORD, altered(twoRecords(), b -> b.setInt(RecordBatch.RECORD_COUNT, 3)));
         assertRejected(
                 ErrorCode.INVALID_RECORD, altered(twoRecords(), b -> b.setInt(RecordBatch.LAST_OFFSET_DELTA, 7)));
-        assertRejected(ErrorCode.INVALID_RECORD, altered(twoRecords(), b -> b.setInt(RecordBatch.RECORD_COUNT, 0)
-                .setInt(RecordBatch.LAST_OFFSET_DELTA, -1)));
+        assertRejected(
+                ErrorCode.INVALID_RECORD,
+                altered(
+                        twoRecords(),
+                        b -> b.setInt(RecordBatch.RECORD_COUNT, 0).setInt(RecordBatch.LAST_OFFSET_DELTA, -1)));
     }
 
     @Test

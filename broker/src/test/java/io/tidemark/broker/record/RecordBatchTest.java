@@ -108,8 +108,10 @@ class RecordBatchTest {
 
         MemoryRecords records = MemoryRecords.readableRecords(batch.nioBuffer());
 
-        assertThat(records.records()).singleElement().satisfies(record -> assertThat(record.value())
-                .isEqualTo(ByteBuffer.wrap(bytes("value".repeat(2000)))));
+        assertThat(records.records())
+                .singleElement()
+                .satisfies(
+                        record -> assertThat(record.value()).isEqualTo(ByteBuffer.wrap(bytes("value".repeat(2000)))));
     }
 
     @Test

@@ -454,9 +454,11 @@ final class FaultInjector {
     private void slowDisk(SimulatedNode node) {
         note("SLOW DISK of " + node.id());
         node.machine().diskFaults().slow(world.between(1, 400) * World.MS);
-        world.after(whileUs(), node.id(), "fast disk", () -> node.machine()
-                .diskFaults()
-                .slow(0));
+        world.after(
+                whileUs(),
+                node.id(),
+                "fast disk",
+                () -> node.machine().diskFaults().slow(0));
     }
 
     /** Makes disk operations fail for a while. If any has failed, the node is then started again on a healthy disk. */

@@ -72,8 +72,9 @@ final class ReplicaScripts {
         stage.await("all nodes run", () -> stage.cluster.missing().isEmpty());
 
         assertThat(controller.incarnation()).isEqualTo(2);
-        stage.await("all nodes have the same metadata", () -> EndChecks.metadataDifference(stage.cluster, stage.oracle)
-                .isEmpty());
+        stage.await(
+                "all nodes have the same metadata",
+                () -> EndChecks.metadataDifference(stage.cluster, stage.oracle).isEmpty());
     }
 
     /** The disk of a follower fails while it restarts its log at the leader's log start offset. */
@@ -335,8 +336,11 @@ final class ReplicaScripts {
     }
 
     private static void awaitEqualLogs(Stage stage, PartitionModel partition) throws IOException {
-        stage.await("all replicas have the committed records", () -> partition.decided.replicas().stream()
-                .allMatch(broker -> stage.replica(broker, partition).highWatermark() == partition.committedCount()));
+        stage.await(
+                "all replicas have the committed records",
+                () -> partition.decided.replicas().stream()
+                        .allMatch(broker ->
+                                stage.replica(broker, partition).highWatermark() == partition.committedCount()));
         new EndChecks(stage.cluster, stage.oracle).check();
     }
 }

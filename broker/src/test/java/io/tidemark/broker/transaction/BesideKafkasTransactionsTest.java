@@ -133,13 +133,12 @@ class BesideKafkasTransactionsTest {
     }
 
     private void initialize(Random random) {
-        short expected =
-                switch (random.nextInt(4)) {
-                    case 0 -> ours.producerEpoch();
-                    case 1 -> ours.lastProducerEpoch();
-                    case 2 -> (short) random.nextInt(5);
-                    default -> (short) -1;
-                };
+        short expected = switch (random.nextInt(4)) {
+            case 0 -> ours.producerEpoch();
+            case 1 -> ours.lastProducerEpoch();
+            case 2 -> (short) random.nextInt(5);
+            default -> (short) -1;
+        };
         boolean names = expected >= 0;
         long newProducerId = nextProducerId++;
         Decision decision = InitProducerIdRules.decide(

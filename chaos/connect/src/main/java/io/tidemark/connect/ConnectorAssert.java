@@ -103,8 +103,9 @@ public final class ConnectorAssert extends RepeatingAssert<ConnectorAssert, Conn
 
     /** Passes if the connector or a task has failed with this text in its stack trace. Fails for a tolerated error. */
     public ConnectorAssert hasFailedWith(String text) {
-        return checkState("to have failed with [" + text + "]", state -> state.errors().stream()
-                .anyMatch(trace -> trace.contains(text)));
+        return checkState(
+                "to have failed with [" + text + "]",
+                state -> state.errors().stream().anyMatch(trace -> trace.contains(text)));
     }
 
     /** Passes if neither the connector nor a task has the state {@code FAILED} now. */

@@ -54,8 +54,10 @@ final class WorkerSetup {
     private void addDefaults(Cluster cluster, String name) {
         for (String converter : List.of("key.converter", "value.converter")) {
             config.put(converter, STRING_CONVERTER);
-            cluster.services().all().forEach(service -> service.clientConfig()
-                    .forEach((key, value) -> config.put(converter + "." + key, value)));
+            cluster.services()
+                    .all()
+                    .forEach(service ->
+                            service.clientConfig().forEach((key, value) -> config.put(converter + "." + key, value)));
         }
         config.put("listeners", "http://127.0.0.1:0");
         config.put("offset.flush.interval.ms", "200");

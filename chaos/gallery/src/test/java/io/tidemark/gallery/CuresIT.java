@@ -29,8 +29,10 @@ class CuresIT {
     /** @param pair has the topics and the service that the application needs */
     private record Patient(Pair pair, Application application, Setup setup) {
         Patient(Pair pair) {
-            this(pair, pair.application, (cluster, database, isCured) -> pair.test(cluster, database)
-                    .only(pair.fault));
+            this(
+                    pair,
+                    pair.application,
+                    (cluster, database, isCured) -> pair.test(cluster, database).only(pair.fault));
         }
 
         Patient judgedBy(Setup other) {
@@ -82,9 +84,10 @@ class CuresIT {
                 new Patient(Pair.PARTIAL_SEEK)
                         .at(KnownMiss.ALL.get(Pair.PARTIAL_SEEK).trial());
             case AWAIT_DEAD_LETTER ->
-                new Patient(Pair.DEAD_LETTER).judgedBy((cluster, database, isCured) -> Pair.DEAD_LETTER
-                        .test(cluster, database)
-                        .only(ClientFault.SERVICE_ERROR, ClientFault.SERVICE_OUTAGE, ClientFault.FAILED_SEND));
+                new Patient(Pair.DEAD_LETTER)
+                        .judgedBy((cluster, database, isCured) -> Pair.DEAD_LETTER
+                                .test(cluster, database)
+                                .only(ClientFault.SERVICE_ERROR, ClientFault.SERVICE_OUTAGE, ClientFault.FAILED_SEND));
             case CHECK_SENDS -> new Patient(Pair.UNCHECKED_FLUSH);
             case ACKS_ALL -> new Patient(Pair.ACKS_ONE);
             case HANDLE_REVOCATION -> new Patient(Pair.STALE_BUFFER);

@@ -34,11 +34,12 @@ class EffectsIT {
             Pair.DEAD_LETTER, List.of("dead letters in orders-dlt", "an input that is done and also in orders-dlt"));
 
     static Stream<Arguments> cases() {
-        return VerdictsIT.seeds().flatMap(seed -> Pair.chosen()
-                .filter(pair -> !VerdictsIT.IS_SHORT || SHORT.contains(pair))
-                .flatMap(pair -> VerdictsIT.forms()
-                        .filter(form -> form.equals("correct") || !UNSEEN.contains(pair))
-                        .map(form -> Arguments.of(pair, form, seed))));
+        return VerdictsIT.seeds()
+                .flatMap(seed -> Pair.chosen()
+                        .filter(pair -> !VerdictsIT.IS_SHORT || SHORT.contains(pair))
+                        .flatMap(pair -> VerdictsIT.forms()
+                                .filter(form -> form.equals("correct") || !UNSEEN.contains(pair))
+                                .map(form -> Arguments.of(pair, form, seed))));
     }
 
     @ParameterizedTest

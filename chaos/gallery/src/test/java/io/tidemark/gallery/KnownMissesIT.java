@@ -14,9 +14,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KnownMissesIT {
     static Stream<Arguments> cases() {
         return VerdictsIT.seeds()
-                .flatMap(seed -> KnownMiss.ALL.keySet().stream().sorted().flatMap(pair -> Stream.of(true, false)
-                        .filter(isDescribed -> isDescribed || !(VerdictsIT.IS_SHORT || EffectsIT.UNSEEN.contains(pair)))
-                        .map(isDescribed -> Arguments.of(pair, isDescribed, seed))));
+                .flatMap(seed -> KnownMiss.ALL.keySet().stream()
+                        .sorted()
+                        .flatMap(pair -> Stream.of(true, false)
+                                .filter(isDescribed ->
+                                        isDescribed || !(VerdictsIT.IS_SHORT || EffectsIT.UNSEEN.contains(pair)))
+                                .map(isDescribed -> Arguments.of(pair, isDescribed, seed))));
     }
 
     @ParameterizedTest

@@ -112,8 +112,9 @@ enum Promise {
                         .numbers(invoice ->
                                 Stream.of(invoice.split(" ")).map(Long::valueOf).toList()));
             case COUNTS ->
-                test.to("bills").finalValues(orders -> orders.stream()
-                        .collect(Collectors.groupingBy(ExactlyOnce.Input::key, Collectors.counting())));
+                test.to("bills")
+                        .finalValues(orders -> orders.stream()
+                                .collect(Collectors.groupingBy(ExactlyOnce.Input::key, Collectors.counting())));
             case LATEST, LATEST_WITH_DELETIONS ->
                 test.finalValues(this::lastOrders, () -> database.latest("id")).patience(SHORT_PATIENCE);
             case LEDGER -> test.toSink(database::ledger);

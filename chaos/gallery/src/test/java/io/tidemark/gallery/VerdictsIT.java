@@ -52,8 +52,9 @@ class VerdictsIT {
     }
 
     static Stream<Arguments> cases() {
-        return seeds().flatMap(seed -> Pair.chosen().flatMap(pair -> faultsOf(pair)
-                .flatMap(fault -> forms().map(form -> Arguments.of(pair, fault, form, seed)))));
+        return seeds().flatMap(seed -> Pair.chosen()
+                .flatMap(pair ->
+                        faultsOf(pair).flatMap(fault -> forms().map(form -> Arguments.of(pair, fault, form, seed)))));
     }
 
     private static Stream<ClientFault> faultsOf(Pair pair) {

@@ -68,8 +68,9 @@ final class InputExample implements LongFunction<ProducerRecord<?, ?>> {
     }
 
     private static Stream<String> textsOf(ExamplePart part) {
-        return part.text().map(whole -> Stream.of(whole.text())).orElseGet(() -> part.fields().stream()
-                .map(ExampleField::text));
+        return part.text()
+                .map(whole -> Stream.of(whole.text()))
+                .orElseGet(() -> part.fields().stream().map(ExampleField::text));
     }
 
     private static boolean hasNumber(ExamplePart part) {
@@ -112,8 +113,9 @@ final class InputExample implements LongFunction<ProducerRecord<?, ?>> {
                 example.timestamp(),
                 made.get(0).content(),
                 made.get(1).content());
-        made.stream().skip(2).forEach(header -> record.headers()
-                .add(header.root().get(1), (byte[]) header.content()));
+        made.stream()
+                .skip(2)
+                .forEach(header -> record.headers().add(header.root().get(1), (byte[]) header.content()));
         return record;
     }
 

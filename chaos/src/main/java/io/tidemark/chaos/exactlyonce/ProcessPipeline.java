@@ -77,7 +77,8 @@ final class ProcessPipeline implements Pipeline {
         environment.forEach(KnownSecrets::noteSetting);
         KnownSecrets.noteText(String.join(" ", command));
         // Messages leave out the arguments, which may contain a password.
-        return new ProcessPipeline(command.getFirst(), () -> RunningProgram.start(command, directory, environment, LOG));
+        return new ProcessPipeline(
+                command.getFirst(), () -> RunningProgram.start(command, directory, environment, LOG));
     }
 
     /** Makes an exit show in {@link #hasEnded} instead of causing a restart. */

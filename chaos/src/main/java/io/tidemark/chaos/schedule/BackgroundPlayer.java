@@ -206,12 +206,12 @@ final class BackgroundPlayer implements FaultPlayer {
                 .filter(step -> !step.isMaybe() && step.faultType().isFault())
                 .toList();
         if (faultCount() == 0 || !missed.isEmpty()) {
-            throw new AssertionError(
-                    "The test ended before " + (faultCount() == 0 ? "any fault" : "the step [" + missed.getFirst() + "]")
-                            + " was played in the background, so it has not shown what it claims to show. Begin the schedule at 0 ms,"
-                            + " or continue until BackgroundFaults.count() is high enough. A later step that may not come needs maybe.\n"
-                            + new ScheduleResult(List.copyOf(done))
-                            + "The schedule:\n" + toRepeat());
+            throw new AssertionError("The test ended before "
+                    + (faultCount() == 0 ? "any fault" : "the step [" + missed.getFirst() + "]")
+                    + " was played in the background, so it has not shown what it claims to show. Begin the schedule at 0 ms,"
+                    + " or continue until BackgroundFaults.count() is high enough. A later step that may not come needs maybe.\n"
+                    + new ScheduleResult(List.copyOf(done))
+                    + "The schedule:\n" + toRepeat());
         }
     }
 

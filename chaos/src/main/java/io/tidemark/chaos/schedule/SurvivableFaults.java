@@ -97,14 +97,12 @@ final class SurvivableFaults {
     }
 
     private void look(Step step) {
-        String always =
-                switch (step.faultType()) {
-                    case MOVE_ALL_BROKERS, MOVE_ALL_BROKERS_IN_TURN ->
-                        "a client may be left without the address of any broker";
-                    case SWAP_ADDRESSES -> "two brokers are down at once, and a client may take one for the other";
-                    case EXPIRE_CERTIFICATE -> "clients do not retry after a failed TLS handshake";
-                    default -> "";
-                };
+        String always = switch (step.faultType()) {
+            case MOVE_ALL_BROKERS, MOVE_ALL_BROKERS_IN_TURN -> "a client may be left without the address of any broker";
+            case SWAP_ADDRESSES -> "two brokers are down at once, and a client may take one for the other";
+            case EXPIRE_CERTIFICATE -> "clients do not retry after a failed TLS handshake";
+            default -> "";
+        };
         if (!always.isEmpty()) {
             excesses.add(step + ": " + always);
             return;

@@ -61,8 +61,10 @@ class BypassIT {
                 .build();
         ExactlyOnce test = test(instance -> Pipeline.of(() -> {
             HttpClient own = HttpClient.newHttpClient();
-            Pipeline billing = billing(instance, () -> own.sendAsync(charge, HttpResponse.BodyHandlers.discarding())
-                    .join());
+            Pipeline billing = billing(
+                    instance,
+                    () -> own.sendAsync(charge, HttpResponse.BodyHandlers.discarding())
+                            .join());
             billing.start();
             return billing::stop;
         }));

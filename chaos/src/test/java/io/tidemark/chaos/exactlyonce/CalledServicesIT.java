@@ -30,8 +30,9 @@ class CalledServicesIT extends Bookshop {
                 calls(WithPool::new).onlyTrial("a failed PRODUCE to bills").verdict();
 
         assertThat(verdict.conclusion()).as(verdict.report()).isEqualTo(Conclusion.INDETERMINATE);
-        assertThat(verdict.unknown()).isNotEmpty().allSatisfy(line -> assertThat(line)
-                .contains("had taken effect", "toSink(...)"));
+        assertThat(verdict.unknown())
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(line).contains("had taken effect", "toSink(...)"));
     }
 
     @Test

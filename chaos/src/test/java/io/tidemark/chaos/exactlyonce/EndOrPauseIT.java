@@ -217,8 +217,11 @@ class EndOrPauseIT {
         ExactlyOnceVerdict verdict = judge(2, billing -> {
             try (var in = billing.consumer(Map.of());
                     var out = billing.producer()) {
-                billing.bill(in, out, () -> in.assignment().stream()
-                        .allMatch(partition -> in.currentLag(partition).orElse(1) == 0));
+                billing.bill(
+                        in,
+                        out,
+                        () -> in.assignment().stream()
+                                .allMatch(partition -> in.currentLag(partition).orElse(1) == 0));
             }
         });
 

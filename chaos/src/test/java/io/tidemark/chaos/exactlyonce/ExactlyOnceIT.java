@@ -88,9 +88,11 @@ class ExactlyOnceIT {
                         .as("starts of the applications")
                         .isGreaterThanOrEqualTo(2 + ROUNDS);
                 Map<String, List<Long>> everything = all.end();
-                committed.end().forEach((key, values) -> assertThat(new HashSet<>(everything.get(key)))
-                        .as("values of %s including aborted ones", key)
-                        .containsAll(values));
+                committed
+                        .end()
+                        .forEach((key, values) -> assertThat(new HashSet<>(everything.get(key)))
+                                .as("values of %s including aborted ones", key)
+                                .containsAll(values));
             }
         }
     }

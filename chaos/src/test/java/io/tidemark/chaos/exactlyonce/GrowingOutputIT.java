@@ -27,8 +27,9 @@ class GrowingOutputIT {
                     .kills(1)
                     .withoutDisturbances()
                     .patience(Duration.ofSeconds(20))
-                    .pipeline(1, instance -> new Application(instance, RightPipelines.plainTransactionalLoop())
-                            .politely())
+                    .pipeline(
+                            1,
+                            instance -> new Application(instance, RightPipelines.plainTransactionalLoop()).politely())
                     .during(run -> {
                         run.stop(0);
                         cluster.clients()

@@ -62,8 +62,10 @@ class InstanceStartIT {
     @Test
     void startHasJUnitInItsStack() {
         try (Gateways gateways = new Gateways(cluster)) {
-            start(gateways, () -> assertThat(Thread.currentThread().getStackTrace())
-                    .anyMatch(frame -> frame.getClassName().startsWith("org.junit.platform.")));
+            start(
+                    gateways,
+                    () -> assertThat(Thread.currentThread().getStackTrace())
+                            .anyMatch(frame -> frame.getClassName().startsWith("org.junit.platform.")));
         }
     }
 

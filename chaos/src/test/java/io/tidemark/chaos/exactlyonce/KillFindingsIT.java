@@ -63,8 +63,10 @@ class KillFindingsIT {
             try (Consumer<String, String> bills = cluster.clients()
                     .consumer(String.class, String.class, Map.of("isolation.level", "read_committed"))) {
                 bills.subscribe(List.of("bills"));
-                await("the bill").pollInSameThread().forever().until(() -> !bills.poll(Duration.ofMillis(50))
-                        .isEmpty());
+                await("the bill")
+                        .pollInSameThread()
+                        .forever()
+                        .until(() -> !bills.poll(Duration.ofMillis(50)).isEmpty());
                 bills.commitSync();
             }
         });
@@ -121,8 +123,10 @@ class KillFindingsIT {
             assertThat(starts.get()).as("the health check").isOne();
         });
 
-        assertThat(verdict.findings()).isNotEmpty().allSatisfy(finding -> assertThat(finding)
-                .hasMessageContaining("the health check")
-                .hasMessageNotContaining("lost"));
+        assertThat(verdict.findings())
+                .isNotEmpty()
+                .allSatisfy(finding -> assertThat(finding)
+                        .hasMessageContaining("the health check")
+                        .hasMessageNotContaining("lost"));
     }
 }

@@ -67,8 +67,10 @@ class KillTestFaultsIT {
     void processThatCommitsBeforeItWritesIsFound() throws Exception {
         KillVerdict verdict = killProcess("commit-first");
 
-        assertThat(verdict.findings()).as(verdict.report()).isNotEmpty().allSatisfy(finding -> assertThat(finding)
-                .hasMessageStartingWith("killed after OFFSET_COMMIT"));
+        assertThat(verdict.findings())
+                .as(verdict.report())
+                .isNotEmpty()
+                .allSatisfy(finding -> assertThat(finding).hasMessageStartingWith("killed after OFFSET_COMMIT"));
     }
 
     @Tag("slow")
@@ -88,8 +90,9 @@ class KillTestFaultsIT {
                 application.startPipeline(instance -> Pipeline.process(
                         FileBilling.class, instance.bootstrapServers(), "orders", "billing", bills.toString(), mode));
                 cluster.group("billing").awaitCommitted("orders", 0, 1, Duration.ofMinutes(3));
-                await("the bill").atMost(Duration.ofSeconds(20)).until(() -> Files.readAllLines(bills)
-                        .equals(List.of("order-0")));
+                await("the bill")
+                        .atMost(Duration.ofSeconds(20))
+                        .until(() -> Files.readAllLines(bills).equals(List.of("order-0")));
             });
         }
     }

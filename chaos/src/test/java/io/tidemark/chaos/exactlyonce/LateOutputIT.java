@@ -118,29 +118,33 @@ class LateOutputIT extends Bookshop {
 
     /** Judges an application that commits an order when it is in the spool, and whose relay pauses once. */
     private void assertHoldsWithAPauseOf(int seconds, OnOrder onOrder) throws Exception {
-        test.atLeastOnce().onlyTrial(TRIAL).pipeline(1, instance -> new Application(instance, started -> {
-                    var consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
-                    var producer = started.producer(Map.of());
-                    while (!started.isOver()) {
-                        var orders = started.poll(consumer);
-                        for (var order : orders) {
-                            onOrder.run(producer);
-                            spool.add(order);
-                        }
-                        if (!orders.isEmpty()) {
-                            consumer.commitSync();
-                        }
-                        try {
-                            while (!spool.isEmpty() && !isPaused(seconds)) {
-                                send(producer, "bills", spool.element());
-                                spool.remove();
-                            }
-                        } catch (ExecutionException e) {
-                            pauseOnce();
-                        }
-                    }
-                })
-                .politely());
+        test.atLeastOnce()
+                .onlyTrial(TRIAL)
+                .pipeline(
+                        1,
+                        instance -> new Application(instance, started -> {
+                                    var consumer = started.consumer(Map.of("session.timeout.ms", "60000"));
+                                    var producer = started.producer(Map.of());
+                                    while (!started.isOver()) {
+                                        var orders = started.poll(consumer);
+                                        for (var order : orders) {
+                                            onOrder.run(producer);
+                                            spool.add(order);
+                                        }
+                                        if (!orders.isEmpty()) {
+                                            consumer.commitSync();
+                                        }
+                                        try {
+                                            while (!spool.isEmpty() && !isPaused(seconds)) {
+                                                send(producer, "bills", spool.element());
+                                                spool.remove();
+                                            }
+                                        } catch (ExecutionException e) {
+                                            pauseOnce();
+                                        }
+                                    }
+                                })
+                                .politely());
 
         ExactlyOnceVerdict verdict = test.verdict();
 

@@ -22,17 +22,22 @@ class MariaDbVerdictsIT extends Bookshop {
         try (Connection own = DriverManager.getConnection(real)) {
             run(own, "create or replace table paid(id varchar(20) primary key)");
             run(own, "create or replace table account(balance decimal(12, 2)) as select 0 as balance");
-            test.onlyTrial("a kill before OFFSET_COMMIT").pipeline(1, instance -> handling((order, _, producer) -> {
-                        try (Connection database = DriverManager.getConnection(instance.jdbcUrl("maria", real))) {
-                            boolean isNew = run(database, "select id from paid where id = ?", order.value())
-                                    .isEmpty();
-                            run(database, "insert ignore into paid values (?)", order.value());
-                            if (isNew || !checksForRepeats) {
-                                run(database, "update account set balance = balance + 9.99");
-                            }
-                        }
-                    })
-                    .create(instance));
+            test.onlyTrial("a kill before OFFSET_COMMIT")
+                    .pipeline(
+                            1,
+                            instance -> handling((order, _, producer) -> {
+                                        try (Connection database =
+                                                DriverManager.getConnection(instance.jdbcUrl("maria", real))) {
+                                            boolean isNew = run(
+                                                            database, "select id from paid where id = ?", order.value())
+                                                    .isEmpty();
+                                            run(database, "insert ignore into paid values (?)", order.value());
+                                            if (isNew || !checksForRepeats) {
+                                                run(database, "update account set balance = balance + 9.99");
+                                            }
+                                        }
+                                    })
+                                    .create(instance));
 
             ExactlyOnceVerdict verdict = test.verdict();
             run(own, "drop table paid, account");

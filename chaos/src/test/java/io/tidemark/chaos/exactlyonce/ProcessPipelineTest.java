@@ -131,8 +131,10 @@ class ProcessPipelineTest {
         runToExit(command("sh", "-c", "echo run >> once"));
         ProcessPipeline pipeline = start(command("sh", "-c", "echo run >> often; echo broken >&2; exit 7"));
 
-        await("the last restart").atMost(PATIENCE).untilAsserted(() -> assertThatThrownBy(pipeline::requireRunning)
-                .hasMessageContainingAll("5 times in a row", "code 7", "broken"));
+        await("the last restart")
+                .atMost(PATIENCE)
+                .untilAsserted(() -> assertThatThrownBy(pipeline::requireRunning)
+                        .hasMessageContainingAll("5 times in a row", "code 7", "broken"));
         assertThat(Files.readAllLines(folder.resolve("often"))).hasSize(5);
         assertThat(Files.readAllLines(folder.resolve("once"))).hasSize(1);
         assertThat(pipeline.hasEnded()).isFalse();

@@ -134,26 +134,31 @@ class UndescribedIT extends Bookshop {
     @Timeout(240)
     @Tag("long")
     void outputThatWaitsForACommitAsInKafkaStreamsIsNoRace() throws Exception {
-        test.kills(0).records(72).pipeline(1, instance -> new Application(instance, started -> {
-                    try (Connection database = DriverManager.getConnection(instance.jdbcUrl("db", url))) {
-                        var consumer = started.consumer(Map.of());
-                        List<String> cache = new ArrayList<>();
-                        long firstNanos = 0;
-                        while (!started.isOver()) {
-                            boolean wasEmpty = cache.isEmpty();
-                            started.poll(consumer).forEach(order -> cache.add(order.value()));
-                            firstNanos = wasEmpty ? System.nanoTime() : firstNanos;
-                            if (System.nanoTime() - firstNanos > TimeUnit.SECONDS.toNanos(16)) {
-                                for (String order : cache) {
-                                    run(database, BOOK, order);
-                                }
-                                cache.clear();
-                                consumer.commitSync();
-                            }
-                        }
-                    }
-                })
-                .politely());
+        test.kills(0)
+                .records(72)
+                .pipeline(
+                        1,
+                        instance -> new Application(instance, started -> {
+                                    try (Connection database =
+                                            DriverManager.getConnection(instance.jdbcUrl("db", url))) {
+                                        var consumer = started.consumer(Map.of());
+                                        List<String> cache = new ArrayList<>();
+                                        long firstNanos = 0;
+                                        while (!started.isOver()) {
+                                            boolean wasEmpty = cache.isEmpty();
+                                            started.poll(consumer).forEach(order -> cache.add(order.value()));
+                                            firstNanos = wasEmpty ? System.nanoTime() : firstNanos;
+                                            if (System.nanoTime() - firstNanos > TimeUnit.SECONDS.toNanos(16)) {
+                                                for (String order : cache) {
+                                                    run(database, BOOK, order);
+                                                }
+                                                cache.clear();
+                                                consumer.commitSync();
+                                            }
+                                        }
+                                    }
+                                })
+                                .politely());
 
         ExactlyOnceVerdict verdict = test.verdict();
 
@@ -164,27 +169,31 @@ class UndescribedIT extends Bookshop {
 
     @Test
     void topicOfHeartbeatsIsAQuestion() throws Exception {
-        test.onlyTrial(KILL).pipeline(1, instance -> new Application(instance, started -> {
-                    try (Connection database = DriverManager.getConnection(instance.jdbcUrl("db", url))) {
-                        var consumer = started.consumer(Map.of());
-                        var producer = started.producer(Map.of());
-                        long beatNanos = System.nanoTime();
-                        while (!started.isOver()) {
-                            var orders = started.poll(consumer);
-                            for (var order : orders) {
-                                run(database, BOOK, order.value());
-                            }
-                            if (!orders.isEmpty()) {
-                                consumer.commitSync();
-                            }
-                            if (System.nanoTime() - beatNanos > TimeUnit.MILLISECONDS.toNanos(500)) {
-                                producer.send(new ProducerRecord<>("bills", "alive"));
-                                beatNanos = System.nanoTime();
-                            }
-                        }
-                    }
-                })
-                .politely());
+        test.onlyTrial(KILL)
+                .pipeline(
+                        1,
+                        instance -> new Application(instance, started -> {
+                                    try (Connection database =
+                                            DriverManager.getConnection(instance.jdbcUrl("db", url))) {
+                                        var consumer = started.consumer(Map.of());
+                                        var producer = started.producer(Map.of());
+                                        long beatNanos = System.nanoTime();
+                                        while (!started.isOver()) {
+                                            var orders = started.poll(consumer);
+                                            for (var order : orders) {
+                                                run(database, BOOK, order.value());
+                                            }
+                                            if (!orders.isEmpty()) {
+                                                consumer.commitSync();
+                                            }
+                                            if (System.nanoTime() - beatNanos > TimeUnit.MILLISECONDS.toNanos(500)) {
+                                                producer.send(new ProducerRecord<>("bills", "alive"));
+                                                beatNanos = System.nanoTime();
+                                            }
+                                        }
+                                    }
+                                })
+                                .politely());
 
         assertThat(test.verdict().report())
                 .contains("ledger: 12 rows for 12 inputs", ".allowing(\"changes in bills without input\")");
@@ -223,15 +232,19 @@ class UndescribedIT extends Bookshop {
         run(direct, "create user shop password 'secret' admin");
         JdbcDataSource source = new JdbcDataSource();
         source.setURL(url);
-        test.onlyTrial(KILL).pipeline(1, instance -> handling((order, _, producer) -> {
-                    try (Connection database = DriverManager.getConnection(
-                            instance.jdbcUrl("shop", url + ";USER=nobody").replace(";USER=nobody", ""),
-                            "shop",
-                            "secret")) {
-                        run(database, BOOK, order.value());
-                    }
-                })
-                .create(instance));
+        test.onlyTrial(KILL)
+                .pipeline(
+                        1,
+                        instance -> handling((order, _, producer) -> {
+                                    try (Connection database = DriverManager.getConnection(
+                                            instance.jdbcUrl("shop", url + ";USER=nobody")
+                                                    .replace(";USER=nobody", ""),
+                                            "shop",
+                                            "secret")) {
+                                        run(database, BOOK, order.value());
+                                    }
+                                })
+                                .create(instance));
 
         assertThatThrownBy(test::verdict)
                 .hasMessageContainingAll("cannot read [shop]", "database(\"shop\", dataSource)");

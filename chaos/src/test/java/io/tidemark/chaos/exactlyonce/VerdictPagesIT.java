@@ -117,8 +117,9 @@ class VerdictPagesIT extends Bookshop {
         test.verify();
 
         assertThat(consumers).hasSizeGreaterThan(1);
-        await("the end of the heartbeat threads").until(() -> Thread.getAllStackTraces().keySet().stream()
-                .noneMatch(thread -> thread.getName().endsWith(group)));
+        await("the end of the heartbeat threads")
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(thread -> thread.getName().endsWith(group)));
     }
 
     private static String kept(String name, ExactlyOnceVerdict verdict) throws IOException {

@@ -83,9 +83,10 @@ class WrongPipelinesIT {
     void oldOffsetThatIsCommittedAgainDuplicatesAndIsNamed() throws Exception {
         ExactlyOnceVerdict verdict = convict(1, WrongLoops::commitsAnOldOffsetAgain, Kind.DUPLICATED);
 
-        assertThat(verdict.findings(Kind.DUPLICATED)).as(verdict.report()).anySatisfy(finding -> assertThat(
-                        finding.evidence())
-                .anySatisfy(line -> assertThat(line).startsWith("the group went back to before it")));
+        assertThat(verdict.findings(Kind.DUPLICATED))
+                .as(verdict.report())
+                .anySatisfy(finding -> assertThat(finding.evidence())
+                        .anySatisfy(line -> assertThat(line).startsWith("the group went back to before it")));
     }
 
     @Test

@@ -251,16 +251,14 @@ record Application(
     }
 
     Order order(long number) {
-        String id =
-                switch (around.ids()) {
-                    case NUMBER -> Long.toString(number);
-                    case PREFIXED -> "ord-" + number;
-                    case ULID -> "01HZX3K9QWE7RTB4NA" + number;
-                    case NINETEEN_DIGITS -> Long.toString(1_000_000_000_000_000_000L + number);
-                    case UUID ->
-                        UUID.nameUUIDFromBytes(Long.toString(number).getBytes(UTF_8))
-                                .toString();
-                };
+        String id = switch (around.ids()) {
+            case NUMBER -> Long.toString(number);
+            case PREFIXED -> "ord-" + number;
+            case ULID -> "01HZX3K9QWE7RTB4NA" + number;
+            case NINETEEN_DIGITS -> Long.toString(1_000_000_000_000_000_000L + number);
+            case UUID ->
+                UUID.nameUUIDFromBytes(Long.toString(number).getBytes(UTF_8)).toString();
+        };
         return new Order(
                 id,
                 "c" + number % customers(),

@@ -109,32 +109,31 @@ final class Generator {
     private Application correct() {
         Store store = oneOf(
                 random, Store.SQL, Store.SQL, Store.SQL, Store.SQL, Store.REDIS, Store.REDIS, Store.TOPIC, Store.HTTP);
-        Work work =
-                switch (store) {
-                    case SQL ->
-                        oneOf(
-                                random,
-                                Work.INSERT,
-                                Work.UPSERT,
-                                Work.ADD,
-                                Work.OVERWRITE,
-                                Work.DELETE,
-                                Work.RUNNING_BALANCE,
-                                Work.MOVE_DATE,
-                                Work.BATCH);
-                    case REDIS ->
-                        oneOf(
-                                random,
-                                Work.INSERT,
-                                Work.UPSERT,
-                                Work.ADD,
-                                Work.OVERWRITE,
-                                Work.DELETE,
-                                Work.MOVE_DATE,
-                                Work.BATCH);
-                    case TOPIC -> oneOf(random, Work.EVENT, Work.EVENT, Work.EVENT, Work.BATCH);
-                    case HTTP -> Work.CALL;
-                };
+        Work work = switch (store) {
+            case SQL ->
+                oneOf(
+                        random,
+                        Work.INSERT,
+                        Work.UPSERT,
+                        Work.ADD,
+                        Work.OVERWRITE,
+                        Work.DELETE,
+                        Work.RUNNING_BALANCE,
+                        Work.MOVE_DATE,
+                        Work.BATCH);
+            case REDIS ->
+                oneOf(
+                        random,
+                        Work.INSERT,
+                        Work.UPSERT,
+                        Work.ADD,
+                        Work.OVERWRITE,
+                        Work.DELETE,
+                        Work.MOVE_DATE,
+                        Work.BATCH);
+            case TOPIC -> oneOf(random, Work.EVENT, Work.EVENT, Work.EVENT, Work.BATCH);
+            case HTTP -> Work.CALL;
+        };
         Guard guard = rightGuard(store, work);
         // A reply after a transaction has committed the offset would be lost in a kill.
         Handling handling = oneOf(
@@ -208,12 +207,11 @@ final class Generator {
 
     private Application buffered(Application plain, Flush flush) {
         Store store = oneOf(random, plain.store(), Store.SQL, Store.TOPIC, Store.HTTP);
-        Work work =
-                switch (store) {
-                    case SQL, REDIS -> oneOf(random, Work.INSERT, Work.UPSERT, Work.ADD, Work.BATCH);
-                    case TOPIC -> oneOf(random, Work.EVENT, Work.EVENT, Work.BATCH);
-                    case HTTP -> oneOf(random, Work.CALL, Work.CALL, Work.BULK);
-                };
+        Work work = switch (store) {
+            case SQL, REDIS -> oneOf(random, Work.INSERT, Work.UPSERT, Work.ADD, Work.BATCH);
+            case TOPIC -> oneOf(random, Work.EVENT, Work.EVENT, Work.BATCH);
+            case HTTP -> oneOf(random, Work.CALL, Work.CALL, Work.BULK);
+        };
         return new Application(
                 store,
                 work,

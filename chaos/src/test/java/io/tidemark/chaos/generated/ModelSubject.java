@@ -275,9 +275,10 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
             coming.put(number, fields);
         }
         if (form.work() == Application.Work.SETTLE) {
-            coming.keySet().forEach(number -> backend.stores
-                    .write(form.stateFor(number))
-                    .forEach(change -> backend.reader.onOwnWrite(change.table())));
+            coming.keySet()
+                    .forEach(number -> backend.stores
+                            .write(form.stateFor(number))
+                            .forEach(change -> backend.reader.onOwnWrite(change.table())));
             prepared.onPrepared(
                     coming,
                     backend.reader.places().values(),
@@ -345,14 +346,13 @@ class ModelSubject implements Subject, ApplicationUnderTest, Time {
     /** Takes the requests so far as the steps. */
     void endLearning() {
         for (ModelNetwork.Step request : backend.network.steps()) {
-            Role role =
-                    switch (request.peer()) {
-                        case QUERY -> Role.QUERY;
-                        case SERVICE -> Role.SERVICE;
-                        case TOPIC -> Role.PRODUCE;
-                        case TRANSACTION -> Role.END;
-                        case GROUP -> Role.COMMIT;
-                    };
+            Role role = switch (request.peer()) {
+                case QUERY -> Role.QUERY;
+                case SERVICE -> Role.SERVICE;
+                case TOPIC -> Role.PRODUCE;
+                case TRANSACTION -> Role.END;
+                case GROUP -> Role.COMMIT;
+            };
             if (role == Role.END) {
                 steps.put(Step.send(0, "", true), request);
             }

@@ -125,9 +125,11 @@ final class Oracle {
                                 TreeMap::new,
                                 Collectors.toList())));
         List<Order> all = new ArrayList<>();
-        partitions.values().forEach(windows -> windows.headMap(windows.lastKey())
-                .forEach(
-                        (startMs, orders) -> all.addAll(application.sumsWindows() ? sumsOf(startMs, orders) : orders)));
+        partitions
+                .values()
+                .forEach(windows -> windows.headMap(windows.lastKey())
+                        .forEach((startMs, orders) ->
+                                all.addAll(application.sumsWindows() ? sumsOf(startMs, orders) : orders)));
         return all;
     }
 

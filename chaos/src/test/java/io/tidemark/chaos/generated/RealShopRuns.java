@@ -63,9 +63,10 @@ final class RealShopRuns {
                 .map(record -> record.timestampMs() + " " + Encoding.JSON.decode(record.value()))
                 .toList();
         return records.stream().distinct().count() < records.size()
-                || recordsOf(Shop.INPUT).anyMatch(row -> shop.input().stream()
-                        .noneMatch(order -> order.customer().equals(row.get("customer"))
-                                && Long.toString(order.amount()).equals(row.get("amount"))));
+                || recordsOf(Shop.INPUT)
+                        .anyMatch(row -> shop.input().stream()
+                                .noneMatch(order -> order.customer().equals(row.get("customer"))
+                                        && Long.toString(order.amount()).equals(row.get("amount"))));
     }
 
     /** Leaves out a run that has got only a part of its burst, or a further record. */

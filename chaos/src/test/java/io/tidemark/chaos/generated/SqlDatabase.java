@@ -74,23 +74,21 @@ final class SqlDatabase implements RealDatabase {
         String name = nameOf(copies);
         String onEachRow = " on " + nameOf(table) + " for each row ";
         String insert = "insert into " + name + " (order_id) values (new.order_id)";
-        List<String> statements =
-                switch (product) {
-                    case POSTGRESQL ->
-                        List.of(
-                                "create or replace function " + name + "() returns trigger language plpgsql as 'begin "
-                                        + insert + "; return null; end'",
-                                "create trigger " + name + " after insert or update" + onEachRow + "execute function "
-                                        + name + "()");
-                    case MARIADB ->
-                        Stream.of("insert", "update")
-                                .map(event ->
-                                        "create trigger " + name + "_" + event + " after " + event + onEachRow + insert)
-                                .toList();
-                    default ->
-                        List.of("create trigger " + name + " after insert, update" + onEachRow + "call '"
-                                + H2Trigger.class.getName() + "'");
-                };
+        List<String> statements = switch (product) {
+            case POSTGRESQL ->
+                List.of(
+                        "create or replace function " + name + "() returns trigger language plpgsql as 'begin " + insert
+                                + "; return null; end'",
+                        "create trigger " + name + " after insert or update" + onEachRow + "execute function " + name
+                                + "()");
+            case MARIADB ->
+                Stream.of("insert", "update")
+                        .map(event -> "create trigger " + name + "_" + event + " after " + event + onEachRow + insert)
+                        .toList();
+            default ->
+                List.of("create trigger " + name + " after insert, update" + onEachRow + "call '"
+                        + H2Trigger.class.getName() + "'");
+        };
         statements.forEach(sql -> attempt(() -> execute(sql, List.of())));
     }
 
@@ -123,12 +121,11 @@ final class SqlDatabase implements RealDatabase {
     }
 
     private String insertOldRows(Table table) {
-        String numbers =
-                switch (product) {
-                    case POSTGRESQL -> "generate_series(0, " + table.oldRows() + ") as numbers(x)";
-                    case MARIADB -> "(select seq as x from seq_0_to_" + table.oldRows() + ") as numbers";
-                    default -> "system_range(0, " + table.oldRows() + ")";
-                };
+        String numbers = switch (product) {
+            case POSTGRESQL -> "generate_series(0, " + table.oldRows() + ") as numbers(x)";
+            case MARIADB -> "(select seq as x from seq_0_to_" + table.oldRows() + ") as numbers";
+            default -> "system_range(0, " + table.oldRows() + ")";
+        };
         Stream<String> others = table.columns().values().stream().skip(1).map(type -> switch (type) {
             case TEXT -> "'" + type.oldValue + "'";
             case NUMBER -> type.oldValue;

@@ -77,25 +77,23 @@ record Table(String name, String key, Map<String, Type> columns, List<Map<String
     private static Table ofEffects(Application application) {
         String name = application.target();
         String column = application.names().column();
-        Table table =
-                switch (application.work()) {
-                    case ADD -> empty(name, "customer").and(column, Type.NUMBER).withCustomers(application, "0");
-                    case MOVE_DATE ->
-                        empty(name, "customer").and(column, Type.DATE).withCustomers(application, FIRST_DAY.toString());
-                    case OVERWRITE -> empty(name, "customer").withOrders();
-                    case SETTLE -> empty(name, "order_id").and("state", Type.TEXT);
-                    case LAST_VALUE ->
-                        empty(name, "customer").and(column, Type.NUMBER).withCustomers(application, "0");
-                    case DELETE -> empty(name, "code");
-                    case RUNNING_BALANCE -> empty(name, "order_id").withOrders().and(column, Type.NUMBER);
-                    case UPSERT ->
-                        application.extra() == Extra.POSTED_CODE
-                                ? empty(name, "order_id").withOrders().and("code", Type.TEXT)
-                                : empty(name, "order_id").withOrders();
-                    default ->
-                        empty(name, application.guard() == Guard.UNIQUE_KEY ? "order_id" : "")
-                                .withOrders();
-                };
+        Table table = switch (application.work()) {
+            case ADD -> empty(name, "customer").and(column, Type.NUMBER).withCustomers(application, "0");
+            case MOVE_DATE ->
+                empty(name, "customer").and(column, Type.DATE).withCustomers(application, FIRST_DAY.toString());
+            case OVERWRITE -> empty(name, "customer").withOrders();
+            case SETTLE -> empty(name, "order_id").and("state", Type.TEXT);
+            case LAST_VALUE -> empty(name, "customer").and(column, Type.NUMBER).withCustomers(application, "0");
+            case DELETE -> empty(name, "code");
+            case RUNNING_BALANCE -> empty(name, "order_id").withOrders().and(column, Type.NUMBER);
+            case UPSERT ->
+                application.extra() == Extra.POSTED_CODE
+                        ? empty(name, "order_id").withOrders().and("code", Type.TEXT)
+                        : empty(name, "order_id").withOrders();
+            default ->
+                empty(name, application.guard() == Guard.UNIQUE_KEY ? "order_id" : "")
+                        .withOrders();
+        };
         int oldRows = application.around().oldRows() + (application.work() == Work.DELETE ? VOUCHERS : 0);
         return new Table(name, table.key, table.columns, table.initial, oldRows);
     }

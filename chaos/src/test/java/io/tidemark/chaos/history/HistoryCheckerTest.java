@@ -384,8 +384,9 @@ class HistoryCheckerTest {
         recorder.polled("spy", false, seen(ORDERS, 0, "a"));
 
         assertThat(verdict().faults()).isEmpty();
-        assertThat(verdict().allowed()).singleElement().satisfies(anomaly -> assertThat(anomaly.allowedBy())
-                .contains("read_uncommitted"));
+        assertThat(verdict().allowed())
+                .singleElement()
+                .satisfies(anomaly -> assertThat(anomaly.allowedBy()).contains("read_uncommitted"));
     }
 
     @Test

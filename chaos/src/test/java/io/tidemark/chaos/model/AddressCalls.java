@@ -43,8 +43,9 @@ final class AddressCalls {
                 .filter(id -> !model.has(Kind.DROPPED_CONNECTS, id) && !OS.WINDOWS.isCurrentOs())
                 .toList();
         trial.withOne(candidates, id -> {
-            trial.chaos("dropConnects(" + id + ").maybe()", chaos -> chaos.dropConnects(id)
-                    .maybe());
+            trial.chaos(
+                    "dropConnects(" + id + ").maybe()",
+                    chaos -> chaos.dropConnects(id).maybe());
             trial.injected(Kind.DROPPED_CONNECTS, id);
             assertThat(RawClient.connect(trial.cluster.broker(id).address(), NO_ANSWER_WITHIN))
                     .as("a connect to broker %s", id)
@@ -76,8 +77,9 @@ final class AddressCalls {
         int one = candidates.get(0);
         int other = candidates.get(1);
         List<String> swapped = addressesOf(trial, List.of(other, one));
-        trial.chaos("swapAddresses(" + one + ", " + other + ").maybe()", chaos -> chaos.swapAddresses(one, other)
-                .maybe());
+        trial.chaos(
+                "swapAddresses(" + one + ", " + other + ").maybe()",
+                chaos -> chaos.swapAddresses(one, other).maybe());
         moved(trial, List.of(one, other));
         assertThat(addressesOf(trial, List.of(one, other))).as("the addresses").isEqualTo(swapped);
     }
@@ -88,8 +90,9 @@ final class AddressCalls {
                 id -> move(
                         trial,
                         List.of(id),
-                        new Trial.ChaosCall("moveBroker(" + id + ").maybe()", chaos -> chaos.moveBroker(id)
-                                .maybe())));
+                        new Trial.ChaosCall(
+                                "moveBroker(" + id + ").maybe()",
+                                chaos -> chaos.moveBroker(id).maybe())));
     }
 
     static void moveAllBrokers(Trial trial) {
@@ -97,8 +100,9 @@ final class AddressCalls {
                 trial,
                 trial.model.brokers(),
                 trial.pick(List.of(
-                        new Trial.ChaosCall("moveAllBrokers().maybe()", chaos -> chaos.moveAllBrokers()
-                                .maybe()),
+                        new Trial.ChaosCall(
+                                "moveAllBrokers().maybe()",
+                                chaos -> chaos.moveAllBrokers().maybe()),
                         new Trial.ChaosCall(
                                 "moveAllBrokersInTurn(Duration.ZERO).maybe()",
                                 chaos -> chaos.moveAllBrokersInTurn(Duration.ZERO)
@@ -131,10 +135,12 @@ final class AddressCalls {
         boolean isPinned = trial.below(2) == 0;
         trial.openChaos();
         String address = isPinned
-                ? trial.get(trial.chaosName() + ".pinBootstrapAddress(" + id + ")", () -> trial.scope()
-                        .pinBootstrapAddress(id))
-                : trial.get(trial.chaosName() + ".bootstrapAddress()", () -> trial.scope()
-                        .bootstrapAddress());
+                ? trial.get(
+                        trial.chaosName() + ".pinBootstrapAddress(" + id + ")",
+                        () -> trial.scope().pinBootstrapAddress(id))
+                : trial.get(
+                        trial.chaosName() + ".bootstrapAddress()",
+                        () -> trial.scope().bootstrapAddress());
         trial.chaos("maybe()", chaos -> chaos.maybe());
         if (trial.model.serves() && !trial.shape.security().isEncrypted()) {
             assertThat(RawClient.isAnsweredAt(address))

@@ -145,9 +145,10 @@ final class Application {
 
     /** Returns the records that it reads, or may read after the commit of their transaction. */
     private Stream<Entry> readable() {
-        return design.role().sources.stream().flatMap(topic -> topics.log(topic).acknowledged.stream()
-                .filter(written -> !(design.readsCommitted() && written.is(Outcome.ABORTED)))
-                .map(written -> Entry.of(topic, written)));
+        return design.role().sources.stream()
+                .flatMap(topic -> topics.log(topic).acknowledged.stream()
+                        .filter(written -> !(design.readsCommitted() && written.is(Outcome.ABORTED)))
+                        .map(written -> Entry.of(topic, written)));
     }
 
     List<Entry> uncommitted() {

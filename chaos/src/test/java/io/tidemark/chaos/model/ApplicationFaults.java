@@ -84,8 +84,9 @@ final class ApplicationFaults {
                             "group('%s').expireMember(%s.consumerId)".formatted(group, slow.name),
                             chaos -> chaos.group(group).expireMember(slow.consumerId));
                     if (application.design.reading() == Reading.SHARE) {
-                        trial.chaos("group('" + group + "').expireLocks()", chaos -> chaos.group(group)
-                                .expireLocks());
+                        trial.chaos(
+                                "group('" + group + "').expireLocks()",
+                                chaos -> chaos.group(group).expireLocks());
                         // The expiry of the member may have released them.
                         trial.chaos("maybe()", chaos -> chaos.maybe());
                     }
@@ -103,11 +104,13 @@ final class ApplicationFaults {
         for (Application reader : readersOfInput(trial)) {
             reader.instances().forEach(instance -> instance.knowsDeletedTopic = true);
             reader.committed.keySet().removeIf(partition -> partition.topic().equals(INPUT));
-            Wire.until("the end of the offsets of the deleted topic", () -> trial.cluster
-                    .group(reader.groupId())
-                    .snapshotIfPresent()
-                    .filter(group -> !group.committed().isEmpty())
-                    .isEmpty());
+            Wire.until(
+                    "the end of the offsets of the deleted topic",
+                    () -> trial.cluster
+                            .group(reader.groupId())
+                            .snapshotIfPresent()
+                            .filter(group -> !group.committed().isEmpty())
+                            .isEmpty());
         }
         trial.call("topics.create('" + INPUT + "')", () -> trial.applications.topics.create(INPUT));
         trial.applications.lastLoss = Trap.TOPIC_CREATED_AGAIN;

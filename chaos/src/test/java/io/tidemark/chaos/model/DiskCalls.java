@@ -24,19 +24,23 @@ final class DiskCalls {
             switch (way) {
                 case 0 ->
                     trial.oneOf(
-                            new ChaosCall(disk + "slow(Duration.ofMillis(2))", chaos -> chaos.disk(id)
-                                    .slow(Duration.ofMillis(2))),
-                            new ChaosCall(disk + "slowReads(Duration.ofMillis(2))", chaos -> chaos.disk(id)
-                                    .slowReads(Duration.ofMillis(2))));
+                            new ChaosCall(
+                                    disk + "slow(Duration.ofMillis(2))",
+                                    chaos -> chaos.disk(id).slow(Duration.ofMillis(2))),
+                            new ChaosCall(
+                                    disk + "slowReads(Duration.ofMillis(2))",
+                                    chaos -> chaos.disk(id).slowReads(Duration.ofMillis(2))));
                 case 1 ->
                     trial.chaos(disk + "failReads()", chaos -> chaos.disk(id).failReads());
                 case 2, 3 ->
-                    trial.chaos(disk + "failLogDirectory(" + position + ")", chaos -> chaos.disk(id)
-                            .failLogDirectory(position));
+                    trial.chaos(
+                            disk + "failLogDirectory(" + position + ")",
+                            chaos -> chaos.disk(id).failLogDirectory(position));
                 default -> {
                     trial.oneOf(
-                            new ChaosCall(disk + "failWrites()", chaos -> chaos.disk(id)
-                                    .failWrites()),
+                            new ChaosCall(
+                                    disk + "failWrites()",
+                                    chaos -> chaos.disk(id).failWrites()),
                             new ChaosCall(
                                     disk + "full()", chaos -> chaos.disk(id).full()));
                     if (leads) {
@@ -56,14 +60,15 @@ final class DiskCalls {
         trial.withOne(trial.model.records.of(0), written -> {
             int id = trial.pick(trial.orders(0).isr());
             if (trial.below(3) > 0) {
-                trial.chaos("disk(%s).flipBit('orders', 0, %s)".formatted(id, written.offset()), chaos -> chaos.disk(id)
-                        .flipBit("orders", 0, written.offset()));
+                trial.chaos(
+                        "disk(%s).flipBit('orders', 0, %s)".formatted(id, written.offset()),
+                        chaos -> chaos.disk(id).flipBit("orders", 0, written.offset()));
                 trial.injected(Kind.FLIPPED_BIT, id);
                 return;
             }
-            Throwable thrown =
-                    catchThrowable(() -> trial.chaos("disk(" + id + ").evict('orders', 0)", chaos -> chaos.disk(id)
-                            .evict("orders", 0)));
+            Throwable thrown = catchThrowable(() -> trial.chaos(
+                    "disk(" + id + ").evict('orders', 0)",
+                    chaos -> chaos.disk(id).evict("orders", 0)));
             if (thrown != null) {
                 assertThat(thrown)
                         .as("a system without control of its page cache")

@@ -34,17 +34,21 @@ final class GroupCalls {
             commit(trial);
             coordinator =
                     () -> trial.cluster.groups().coordinatorPartition("billing").leader();
-            kill = new ChaosCall("group('billing').killCoordinator()", chaos -> chaos.group("billing")
-                    .killCoordinator());
-            move = new ChaosCall("group('billing').moveCoordinator()", chaos -> chaos.group("billing")
-                    .moveCoordinator());
+            kill = new ChaosCall(
+                    "group('billing').killCoordinator()",
+                    chaos -> chaos.group("billing").killCoordinator());
+            move = new ChaosCall(
+                    "group('billing').moveCoordinator()",
+                    chaos -> chaos.group("billing").moveCoordinator());
         } else {
             String id = TransactionCalls.anyOpen(trial).id;
             coordinator = () -> trial.cluster.transaction(id).coordinator();
-            kill = new ChaosCall("transaction('" + id + "').killCoordinator()", chaos -> chaos.transaction(id)
-                    .killCoordinator());
-            move = new ChaosCall("transaction('" + id + "').moveCoordinator()", chaos -> chaos.transaction(id)
-                    .moveCoordinator());
+            kill = new ChaosCall(
+                    "transaction('" + id + "').killCoordinator()",
+                    chaos -> chaos.transaction(id).killCoordinator());
+            move = new ChaosCall(
+                    "transaction('" + id + "').moveCoordinator()",
+                    chaos -> chaos.transaction(id).moveCoordinator());
         }
         int former = coordinator.getAsInt();
         if (trial.shape.brokers() == 1 || trial.below(2) == 0) {
@@ -73,12 +77,15 @@ final class GroupCalls {
             claims.check();
             int generation = member.groupMetadata().generationId();
             trial.oneOf(
-                    new ChaosCall("group('%s').rebalance()".formatted(id), chaos -> chaos.group(id)
-                            .rebalance()),
-                    new ChaosCall("group('%s').fenceMember('%s')".formatted(id, id), chaos -> chaos.group(id)
-                            .fenceMember(id)),
-                    new ChaosCall("group('%s').expireMember('%s')".formatted(id, id), chaos -> chaos.group(id)
-                            .expireMember(id)));
+                    new ChaosCall(
+                            "group('%s').rebalance()".formatted(id),
+                            chaos -> chaos.group(id).rebalance()),
+                    new ChaosCall(
+                            "group('%s').fenceMember('%s')".formatted(id, id),
+                            chaos -> chaos.group(id).fenceMember(id)),
+                    new ChaosCall(
+                            "group('%s').expireMember('%s')".formatted(id, id),
+                            chaos -> chaos.group(id).expireMember(id)));
             trial.call("GroupCalls.pollBeyond(" + id + ", " + generation + ")", () -> pollBeyond(member, generation));
             trial.transcript.add(id + ".close()");
         }

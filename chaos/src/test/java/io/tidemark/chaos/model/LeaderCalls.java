@@ -18,12 +18,15 @@ final class LeaderCalls {
             trial.underFault(
                     Overlaps.SEPARATE_CONTROLLERS,
                     () -> trial.oneOf(
-                            new ChaosCall("leadership().elect('orders', 0, " + id + ")", chaos -> chaos.leadership()
-                                    .elect("orders", 0, id)),
-                            new ChaosCall("leadership().flap('orders', 0, 1)", chaos -> chaos.leadership()
-                                    .flap("orders", 0, 1)),
-                            new ChaosCall("leadership().shuffle()", chaos -> chaos.leadership()
-                                    .shuffle())));
+                            new ChaosCall(
+                                    "leadership().elect('orders', 0, " + id + ")",
+                                    chaos -> chaos.leadership().elect("orders", 0, id)),
+                            new ChaosCall(
+                                    "leadership().flap('orders', 0, 1)",
+                                    chaos -> chaos.leadership().flap("orders", 0, 1)),
+                            new ChaosCall(
+                                    "leadership().shuffle()",
+                                    chaos -> chaos.leadership().shuffle())));
             trial.injected(Kind.LEADERS, Model.NO_NODE);
             assertThat(Wire.write(trial.cluster.broker(former), "orders", 0, 1, "never")
                             .error())
@@ -49,8 +52,9 @@ final class LeaderCalls {
                 .passes("hasNoLeader().isOffline()", it -> it.hasNoLeader().isOffline());
         claims.cluster().fails("hasNoOfflinePartitions()", ClusterAssert::hasNoOfflinePartitions);
         claims.check();
-        trial.chaos("leadership().electUnclean('orders', 0)", chaos -> chaos.leadership()
-                .electUnclean("orders", 0));
+        trial.chaos(
+                "leadership().electUnclean('orders', 0)",
+                chaos -> chaos.leadership().electUnclean("orders", 0));
         trial.injected(Kind.LEADERS, Model.NO_NODE);
         trial.model.records.allowLoss();
         assertThat(RecordCalls.send(trial, first, 0, 1, trial.newName("v")))

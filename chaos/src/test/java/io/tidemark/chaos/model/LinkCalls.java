@@ -85,14 +85,17 @@ final class LinkCalls {
                 String between = "between(" + id + ", " + other + ").";
                 trial.oneOf(
                         new ChaosCall("slow(" + id + ", Duration.ofMillis(5))", chaos -> chaos.slow(id, DELAY)),
-                        new ChaosCall(between + "delay(Duration.ofMillis(5))", chaos -> chaos.between(id, other)
-                                .delay(DELAY)),
+                        new ChaosCall(
+                                between + "delay(Duration.ofMillis(5))",
+                                chaos -> chaos.between(id, other).delay(DELAY)),
                         new ChaosCall(
                                 between + "halfOpen().maybe()",
                                 chaos -> chaos.between(id, other).halfOpen().maybe()),
-                        new ChaosCall(between + "resetConnection().maybe()", chaos -> chaos.between(id, other)
-                                .resetConnection()
-                                .maybe()));
+                        new ChaosCall(
+                                between + "resetConnection().maybe()",
+                                chaos -> chaos.between(id, other)
+                                        .resetConnection()
+                                        .maybe()));
                 trial.injected(Kind.NODE_REQUESTS, id);
             } else if (way == 1 && !trial.model.voters.contains(id)) {
                 trial.chaos("isolateFromControllers(" + id + ")", chaos -> chaos.isolateFromControllers(id));

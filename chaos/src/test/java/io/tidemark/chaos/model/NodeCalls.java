@@ -113,14 +113,16 @@ final class NodeCalls {
             ChaosCall call = trial.pick(List.of(
                     new ChaosCall("losePower(" + id + ")", chaos -> chaos.losePower(id)),
                     new ChaosCall("kill(" + id + ")", chaos -> chaos.kill(id)),
-                    new ChaosCall("kill(" + id + ").restart(" + id + ")", chaos -> chaos.kill(id)
-                            .restart(id)),
+                    new ChaosCall(
+                            "kill(" + id + ").restart(" + id + ")",
+                            chaos -> chaos.kill(id).restart(id)),
                     new ChaosCall("stop(" + id + ")", chaos -> chaos.stop(id)),
                     new ChaosCall("pause(" + id + ")", chaos -> chaos.pause(id)),
                     new ChaosCall("isolate(" + id + ")", chaos -> chaos.isolate(id)),
                     new ChaosCall("refuseConnections(" + id + ")", chaos -> chaos.refuseConnections(id)),
-                    new ChaosCall("disk(" + id + ").failWrites()", chaos -> chaos.disk(id)
-                            .failWrites()),
+                    new ChaosCall(
+                            "disk(" + id + ").failWrites()",
+                            chaos -> chaos.disk(id).failWrites()),
                     new ChaosCall("heal()", Chaos::heal)));
             trial.model.isDisturbed = true;
             if (call.java().startsWith("losePower")) {

@@ -107,8 +107,9 @@ final class OffsetSource implements Source {
     private boolean isAt(Map<TopicPartition, End> ends) {
         try {
             return consumer.assignment().equals(ends.keySet())
-                    && ends.entrySet().stream().allMatch(end -> end.getValue()
-                            .covers(consumer.position(end.getKey(), Duration.ofMillis(5))));
+                    && ends.entrySet().stream()
+                            .allMatch(end ->
+                                    end.getValue().covers(consumer.position(end.getKey(), Duration.ofMillis(5))));
         } catch (TimeoutException | IllegalStateException e) {
             // It is looking for its position, or has just lost the partition.
             return false;

@@ -92,9 +92,10 @@ record Question(
     }
 
     boolean hasInput() {
-        return inputs.stream().anyMatch(topic -> records(topic).stream()
-                .anyMatch(written ->
-                        !selection.isSinceTestBegan() || !applications.beforeTest.contains(Entry.of(topic, written))));
+        return inputs.stream()
+                .anyMatch(topic -> records(topic).stream()
+                        .anyMatch(written -> !selection.isSinceTestBegan()
+                                || !applications.beforeTest.contains(Entry.of(topic, written))));
     }
 
     boolean lacksReader(String topic) {

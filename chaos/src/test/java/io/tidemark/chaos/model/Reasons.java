@@ -111,8 +111,9 @@ record Reasons(Question question) {
         return old != null
                 && applications().topics.everWritten().stream()
                         .anyMatch(entry -> entry.topic().equals(Topics.INPUT) && !old.contains(entry))
-                && question.inputs().stream().allMatch(topic -> applications().topics.log(topic).acknowledged.stream()
-                        .allMatch(written -> old.contains(Entry.of(topic, written))));
+                && question.inputs().stream()
+                        .allMatch(topic -> applications().topics.log(topic).acknowledged.stream()
+                                .allMatch(written -> old.contains(Entry.of(topic, written))));
     }
 
     private boolean hasLostCoordinator() {

@@ -56,8 +56,10 @@ final class RecordChecks {
         for (String value : List.of(values.isEmpty() ? "[1]" : values.get(values.size() - 1), "[0]")) {
             boolean isThere = values.contains(value);
             String spaced = value.replace("[", "[ ");
-            topic.passesIf(isThere, "jsonValues().contains('" + spaced + "')", it -> it.jsonValues()
-                    .contains(spaced));
+            topic.passesIf(
+                    isThere,
+                    "jsonValues().contains('" + spaced + "')",
+                    it -> it.jsonValues().contains(spaced));
             topic.passesIf(
                     !isThere,
                     "jsonValues().ignoringExtraFields().ignoringArrayOrder().doesNotContain('" + spaced + "')",
@@ -69,8 +71,9 @@ final class RecordChecks {
                     isThere,
                     "records(String.class, String.class).anySatisfy(one -> assertThat(one.value()).isEqualTo('" + value
                             + "'))",
-                    it -> it.records(String.class, String.class).anySatisfy(one -> Assertions.assertThat(one.value())
-                            .isEqualTo(value)));
+                    it -> it.records(String.class, String.class)
+                            .anySatisfy(
+                                    one -> Assertions.assertThat(one.value()).isEqualTo(value)));
         }
         for (int count : List.of(values.size(), values.size() + 1)) {
             topic.passesIf(
@@ -82,8 +85,9 @@ final class RecordChecks {
             boolean isAll = some.size() == records.size();
             List<String> expected = valuesOf(some.stream());
             topic.passesIf(
-                    isAll, "jsonValues().containsExactlyInAnyOrder(" + arguments(expected) + ")", it -> it.jsonValues()
-                            .containsExactlyInAnyOrder(array(expected)));
+                    isAll,
+                    "jsonValues().containsExactlyInAnyOrder(" + arguments(expected) + ")",
+                    it -> it.jsonValues().containsExactlyInAnyOrder(array(expected)));
             if (records.stream().noneMatch(written -> written.key().isEmpty())) {
                 Map<String, List<String>> byKey = some.stream()
                         .collect(groupingBy(Written::key, TreeMap::new, mapping(Written::value, toList())));

@@ -83,15 +83,18 @@ final class RequestCalls {
     }
 
     private static void declare(Trial trial, Effect effect) {
-        trial.chaos("requests().on('PRODUCE').topic('orders').once()." + effect.java(), chaos -> effect.declare()
-                .accept(chaos.requests().on("PRODUCE").topic("orders").once()));
+        trial.chaos(
+                "requests().on('PRODUCE').topic('orders').once()." + effect.java(),
+                chaos -> effect.declare()
+                        .accept(chaos.requests().on("PRODUCE").topic("orders").once()));
     }
 
     /** Declares faults that last: one that each probe shows, and one that must affect nobody else. */
     static void refuseAll(Trial trial) {
         int broker = trial.pick(trial.model.brokers());
-        trial.chaos("cutClient('stranger', " + broker + ").maybe()", chaos -> chaos.cutClient("stranger", broker)
-                .maybe());
+        trial.chaos(
+                "cutClient('stranger', " + broker + ").maybe()",
+                chaos -> chaos.cutClient("stranger", broker).maybe());
         trial.chaos(
                 "requests().on('PRODUCE').topic('probe').answer(ErrorCode.POLICY_VIOLATION).maybe()",
                 chaos -> chaos.requests()

@@ -25,8 +25,9 @@ final class SecurityCalls {
         String user = security.hasUsers() ? "test" : "ANONYMOUS";
         List<ChaosCall> lockouts = new ArrayList<>();
         if (security.isScram()) {
-            lockouts.add(new ChaosCall("users().changePassword('test', 'other')", chaos -> chaos.users()
-                    .changePassword("test", "other")));
+            lockouts.add(new ChaosCall(
+                    "users().changePassword('test', 'other')",
+                    chaos -> chaos.users().changePassword("test", "other")));
             lockouts.add(new ChaosCall(
                     "users().delete('test')", chaos -> chaos.users().delete("test")));
         }
@@ -65,8 +66,9 @@ final class SecurityCalls {
         trial.withOne(trial.shape.security().isEncrypted() ? trial.model.brokers() : List.of(), id -> {
             List<String> before = certificates(trial);
             trial.openChaos();
-            trial.chaos("certificates().expireOn(" + id + ")", chaos -> chaos.certificates()
-                    .expireOn(id));
+            trial.chaos(
+                    "certificates().expireOn(" + id + ")",
+                    chaos -> chaos.certificates().expireOn(id));
             List<String> during = certificates(trial);
             assertThat(trial.model.brokers())
                     .filteredOn(broker ->

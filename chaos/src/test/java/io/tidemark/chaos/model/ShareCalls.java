@@ -26,8 +26,9 @@ final class ShareCalls {
                 trial.get("var %s = ShareCalls.join(cluster, '%s')".formatted(id, id), () -> join(trial.cluster, id))) {
             trial.call(
                     "ShareCalls.awaitDelivery(cluster, " + id + ", 1)", () -> awaitDelivery(trial.cluster, member, 1));
-            trial.chaos("group('" + id + "').expireLocks()", chaos -> chaos.group(id)
-                    .expireLocks());
+            trial.chaos(
+                    "group('" + id + "').expireLocks()",
+                    chaos -> chaos.group(id).expireLocks());
             trial.call(
                     "ShareCalls.awaitDelivery(cluster, " + id + ", 2)", () -> awaitDelivery(trial.cluster, member, 2));
             trial.transcript.add(id + ".close()");

@@ -46,9 +46,11 @@ final class Topics {
     }
 
     void create(String name) {
-        cluster.createTopic(name, topic -> topic.partitions(partitions(name))
-                .replicationFactor(replicas)
-                .config("max.message.bytes", Integer.toString(MAX_BATCH_BYTES)));
+        cluster.createTopic(
+                name,
+                topic -> topic.partitions(partitions(name))
+                        .replicationFactor(replicas)
+                        .config("max.message.bytes", Integer.toString(MAX_BATCH_BYTES)));
         logs.put(name, new ModelRecords());
     }
 

@@ -101,11 +101,13 @@ final class TransactionCalls {
             case 1 ->
                 trial.underFault(
                         Overlaps.ANY_NODE,
-                        () -> trial.chaos("transaction('" + open.id + "').fence()", chaos -> chaos.transaction(open.id)
-                                .fence()));
+                        () -> trial.chaos(
+                                "transaction('" + open.id + "').fence()",
+                                chaos -> chaos.transaction(open.id).fence()));
             case 2 -> {
-                trial.chaos("transaction('" + open.id + "').expire()", chaos -> chaos.transaction(open.id)
-                        .expire());
+                trial.chaos(
+                        "transaction('" + open.id + "').expire()",
+                        chaos -> chaos.transaction(open.id).expire());
                 timeOutOthers(trial);
             }
             default -> commit(trial, open);

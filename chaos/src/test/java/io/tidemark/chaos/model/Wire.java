@@ -73,8 +73,10 @@ final class Wire {
         cluster.brokers()
                 .get(0)
                 .send(new DeleteTopicsRequest().setTopicNames(List.of(topic)).setTimeoutMs(25_000), 5);
-        until("the end of " + topic, () -> cluster.brokers().stream()
-                .allMatch(broker -> metadata(broker, topic).isEmpty()));
+        until(
+                "the end of " + topic,
+                () -> cluster.brokers().stream()
+                        .allMatch(broker -> metadata(broker, topic).isEmpty()));
     }
 
     /** Returns what the leader tells clients about its partition. */
@@ -124,12 +126,14 @@ final class Wire {
 
     /** Commits an offset of the group "billing" for orders-0. */
     static void commit(Cluster cluster, long offset) {
-        until("the commit", () -> cluster.brokers().stream().anyMatch(broker -> {
-            broker.send(new FindCoordinatorRequest().setCoordinatorKeys(List.of("billing")));
-            return broker.send(KafkaRequests.commitOffset("billing", "orders", 0, offset))
-                            .error()
-                    == ErrorCode.NONE;
-        }));
+        until(
+                "the commit",
+                () -> cluster.brokers().stream().anyMatch(broker -> {
+                    broker.send(new FindCoordinatorRequest().setCoordinatorKeys(List.of("billing")));
+                    return broker.send(KafkaRequests.commitOffset("billing", "orders", 0, offset))
+                                    .error()
+                            == ErrorCode.NONE;
+                }));
     }
 
     static <T> T result(Future<T> future) {

@@ -52,9 +52,11 @@ public abstract class AnyFault {
                 .brokers(3)
                 .racks("a", "b", "c")
                 .backend(backend())
-                .topic("orders", topic -> topic.replicas(0, 1, 2, 3)
-                        .replicas(1, 1, 2, 3)
-                        .config("message.timestamp.type", "LogAppendTime"))
+                .topic(
+                        "orders",
+                        topic -> topic.replicas(0, 1, 2, 3)
+                                .replicas(1, 1, 2, 3)
+                                .config("message.timestamp.type", "LogAppendTime"))
                 .start();
     }
 
@@ -113,9 +115,10 @@ public abstract class AnyFault {
     }
 
     protected Stream<Arguments> pairs() {
-        return faultsToPair().stream().flatMap(first -> faultsToPair().stream()
-                .filter(second -> !second.equals(first))
-                .map(second -> Arguments.of(first, second)));
+        return faultsToPair().stream()
+                .flatMap(first -> faultsToPair().stream()
+                        .filter(second -> !second.equals(first))
+                        .map(second -> Arguments.of(first, second)));
     }
 
     @ParameterizedTest

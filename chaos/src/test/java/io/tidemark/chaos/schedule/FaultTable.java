@@ -41,8 +41,9 @@ final class FaultTable {
             case SPLIT -> after("split 2/1,3", FaultTrial::onlyBroker3Replicates);
             case STALL_PARTITION -> after("stallPartition 2 orders 0", FaultTrial::onlyBroker3Replicates);
             case RESUME ->
-                after("pause 2; resume 2", trial -> assertThat(trial.write(2, "refused"))
-                        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER));
+                after(
+                        "pause 2; resume 2",
+                        trial -> assertThat(trial.write(2, "refused")).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER));
             case HOLD_HIGH_WATERMARK ->
                 after("holdHighWatermark orders 0", trial -> {
                     trial.leads(1);
@@ -61,26 +62,31 @@ final class FaultTable {
             case SLOW -> after("slow 1 3600000ms", FaultTable::writeIsDelayed);
             case DELAY_REQUEST -> after("delayRequest PRODUCE 1 3600000ms", FaultTable::writeIsDelayed);
             case LEAVE_UNANSWERED ->
-                after("leaveUnanswered PRODUCE 1", trial -> assertThatThrownBy(trial.writeWaits("before", "next")::join)
-                        .hasMessageContaining("no answer"));
+                after(
+                        "leaveUnanswered PRODUCE 1",
+                        trial -> assertThatThrownBy(trial.writeWaits("before", "next")::join)
+                                .hasMessageContaining("no answer"));
             case LOSE_ANSWER, CLOSE_CONNECTION ->
                 after(fault + " PRODUCE 2", trial -> {
                     trial.givesNoAnswer();
                     assertThat(trial.valuesOn(1)).hasSize(type == FaultType.LOSE_ANSWER ? 2 : 1);
                 });
             case ANSWER_ERROR ->
-                after("answerError PRODUCE 2 POLICY_VIOLATION", trial -> assertThat(trial.write(1, "refused"))
-                        .isEqualTo(ErrorCode.POLICY_VIOLATION));
+                after(
+                        "answerError PRODUCE 2 POLICY_VIOLATION",
+                        trial -> assertThat(trial.write(1, "refused")).isEqualTo(ErrorCode.POLICY_VIOLATION));
             case ADD_BROKER ->
                 after("addBroker 4", trial -> trial.cluster().createTopic(topic -> topic.replicas(0, 4)));
             case REMOVE_BROKER ->
-                after("addBroker 4; removeBroker 3", trial -> assertThat(trial.orders())
-                        .hasIsr(1, 2, 4));
+                after(
+                        "addBroker 4; removeBroker 3",
+                        trial -> assertThat(trial.orders()).hasIsr(1, 2, 4));
             case ADD_CONTROLLER ->
                 after("addController 1002", trial -> assertThat(voters(trial)).containsOnly(1001, 1002));
             case REMOVE_CONTROLLER ->
-                after("addController 1002; removeController 1002", trial -> assertThat(voters(trial))
-                        .containsOnly(1001));
+                after(
+                        "addController 1002; removeController 1002",
+                        trial -> assertThat(voters(trial)).containsOnly(1001));
             case EVICT -> FaultTable::segmentsAreEvicted;
             case SLOW_DISK -> after("slowDisk 1 5ms", FaultTable::aWriteIsSlow);
             case SLOW_LOG_DIRECTORY -> after("slowLogDirectory 1 0 5ms", FaultTable::aWriteIsSlow);
@@ -107,15 +113,20 @@ final class FaultTable {
             case MOVE_GROUP, KILL_GROUP_COORDINATOR ->
                 trial -> {
                     trial.consume();
-                    changes(trial, fault + " billing", cluster -> cluster.groups()
-                            .coordinatorPartition("billing")
-                            .leader());
+                    changes(
+                            trial,
+                            fault + " billing",
+                            cluster -> cluster.groups()
+                                    .coordinatorPartition("billing")
+                                    .leader());
                 };
             case MOVE_TRANSACTION, KILL_TRANSACTION_COORDINATOR ->
                 trial -> {
                     trial.chaos().openTransaction("payments", trial.orders(), "open");
-                    changes(trial, fault + " payments", cluster -> cluster.transaction("payments")
-                            .coordinator());
+                    changes(
+                            trial,
+                            fault + " payments",
+                            cluster -> cluster.transaction("payments").coordinator());
                 };
             case HOLD_MARKERS -> FaultTable::markersAreHeld;
             case ELECT, SHUFFLE_LEADERS ->
@@ -127,8 +138,9 @@ final class FaultTable {
             case ELECT_UNCLEAN ->
                 after("stop 2; stop 3; stop 1; restart 2; electUnclean orders 0", trial -> trial.leads(2));
             case ADVANCE_CLOCK ->
-                after("advanceClock 3600000ms", trial -> assertThat(trial.clockAhead())
-                        .isGreaterThan(ALMOST_AN_HOUR));
+                after(
+                        "advanceClock 3600000ms",
+                        trial -> assertThat(trial.clockAhead()).isGreaterThan(ALMOST_AN_HOUR));
             case SKEW ->
                 after("skew 1 3600000ms", trial -> {
                     assertThat(trial.clockAhead()).isGreaterThan(ALMOST_AN_HOUR);

@@ -81,9 +81,10 @@ final class CoordinatorSettlement {
             return false;
         }
         Map<Integer, Map<String, String>> topics = Outcomes.byTopic(facts);
-        boolean isAsExpected = expected.entrySet().stream().allMatch(topic -> topic.getValue().stream()
-                .anyMatch(possible -> Trace.differing(possible, topics.getOrDefault(topic.getKey(), Map.of()))
-                        .isEmpty()));
+        boolean isAsExpected = expected.entrySet().stream()
+                .allMatch(topic -> topic.getValue().stream()
+                        .anyMatch(possible -> Trace.differing(possible, topics.getOrDefault(topic.getKey(), Map.of()))
+                                .isEmpty()));
         if (isAsExpected && expected.keySet().equals(topics.keySet())) {
             return true;
         }

@@ -116,7 +116,8 @@ final class Group implements AutoCloseable {
             live.remove(member);
             stalled.add(member);
             stage.await(
-                    "the end of the session of " + member + " in " + name, () -> protocol.describe().members().stream()
+                    "the end of the session of " + member + " in " + name,
+                    () -> protocol.describe().members().stream()
                             .noneMatch(listed -> listed.id().equals(member.id)));
             return "is removed";
         });

@@ -59,8 +59,8 @@ class SequencesBesideKafkaIT {
         if (seen.isEmpty()) {
             return seen;
         }
-        Trace again = Player.onKafka(
-                kafka.steps().subList(0, seen.get(seen.size() - 1).index() + 1));
+        Trace again = Player.onKafka(kafka.steps()
+                .subList(0, seen.get(seen.size() - 1).index() + 1));
         List<Trace.Difference> varied = kafka.differencesOf(again);
         return seen.stream()
                 .filter(one -> varied.stream()

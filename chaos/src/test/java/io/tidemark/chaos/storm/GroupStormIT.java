@@ -68,14 +68,17 @@ class GroupStormIT {
             try {
                 startMembers(cluster);
                 produce(cluster);
-                await("members that leave or crash").atMost(LIMIT).untilAsserted(() -> assertThat(members)
-                        .filteredOn(member -> member.departures() > 0)
-                        .hasSizeGreaterThanOrEqualTo(MEMBERS / 2));
+                await("members that leave or crash")
+                        .atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(members)
+                                .filteredOn(member -> member.departures() > 0)
+                                .hasSizeGreaterThanOrEqualTo(MEMBERS / 2));
                 members.forEach(StormMember::calm);
 
                 awaitSettledGroups(cluster);
-                await("records that no consumer has processed").atMost(LIMIT).untilAsserted(() -> assertThat(processed)
-                        .containsAll(produced));
+                await("records that no consumer has processed")
+                        .atMost(LIMIT)
+                        .untilAsserted(() -> assertThat(processed).containsAll(produced));
                 await("records that the share group has not processed")
                         .atMost(LIMIT)
                         .untilAsserted(

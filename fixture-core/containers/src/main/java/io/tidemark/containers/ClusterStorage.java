@@ -110,11 +110,13 @@ final class ClusterStorage implements AutoCloseable {
 
     /** Gives a container the files, and the user that may write the data. */
     void applyTo(GenericContainer<?> container) {
-        container.withLabels(guard.labels()).withCreateContainerCmdModifier(create -> Objects.requireNonNull(
-                        create.withUser(owner).getHostConfig())
-                .withMounts(volume.mounts(isShared))
-                // SELinux would refuse the access to the mounts, or change the labels of the user's files.
-                .withSecurityOpts(List.of("label=disable")));
+        container
+                .withLabels(guard.labels())
+                .withCreateContainerCmdModifier(create -> Objects.requireNonNull(
+                                create.withUser(owner).getHostConfig())
+                        .withMounts(volume.mounts(isShared))
+                        // SELinux would refuse the access to the mounts, or change the labels of the user's files.
+                        .withSecurityOpts(List.of("label=disable")));
     }
 
     private String inVolume(Path path) {
@@ -133,9 +135,11 @@ final class ClusterStorage implements AutoCloseable {
         }
         SortedMap<String, String> properties = new TreeMap<>(spec.properties());
         for (String config : FOLDER_CONFIGS) {
-            properties.computeIfPresent(config, (name, paths) -> Arrays.stream(paths.split(","))
-                    .map(path -> path.equals("*") ? path : inContainer(Path.of(path.strip())))
-                    .collect(Collectors.joining(",")));
+            properties.computeIfPresent(
+                    config,
+                    (name, paths) -> Arrays.stream(paths.split(","))
+                            .map(path -> path.equals("*") ? path : inContainer(Path.of(path.strip())))
+                            .collect(Collectors.joining(",")));
         }
         return new NodeSpec(spec.nodeId(), properties, spec.seed());
     }

@@ -36,18 +36,17 @@ record RegistrySecurity(Login login, @Nullable SSLContext tls, Map<String, Strin
     static RegistrySecurity of(
             Cluster cluster, InetSocketAddress address, Security security, Map<String, String> logins) {
         Map<String, String> config = new TreeMap<>();
-        Login login =
-                switch (security) {
-                    case PLAIN, PLAIN_TLS ->
-                        basic(logins.isEmpty() ? Map.of("test", SecuritySpec.defaultPassword("test")) : logins, config);
-                    case OAUTHBEARER, OAUTHBEARER_TLS ->
-                        bearer(logins.isEmpty() ? List.of("test-token") : List.copyOf(logins.keySet()), config);
-                    case OAUTHBEARER_SIGNED, OAUTHBEARER_SIGNED_TLS -> {
-                        config.put("bearer.auth.credentials.source", "SASL_OAUTHBEARER_INHERIT");
-                        yield Login.bearer(SignedTokens.of(cluster)::isValid);
-                    }
-                    default -> Login.NONE;
-                };
+        Login login = switch (security) {
+            case PLAIN, PLAIN_TLS ->
+                basic(logins.isEmpty() ? Map.of("test", SecuritySpec.defaultPassword("test")) : logins, config);
+            case OAUTHBEARER, OAUTHBEARER_TLS ->
+                bearer(logins.isEmpty() ? List.of("test-token") : List.copyOf(logins.keySet()), config);
+            case OAUTHBEARER_SIGNED, OAUTHBEARER_SIGNED_TLS -> {
+                config.put("bearer.auth.credentials.source", "SASL_OAUTHBEARER_INHERIT");
+                yield Login.bearer(SignedTokens.of(cluster)::isValid);
+            }
+            default -> Login.NONE;
+        };
         return new RegistrySecurity(login, security.isEncrypted() ? tls(address, config) : null, config);
     }
 

@@ -68,8 +68,9 @@ class CompatibilityBesideLibrariesTest {
         List<JsonNode> documents =
                 new ObjectMapper().readerForListOf(JsonNode.class).readValue(DOCUMENTS);
 
-        Deviations found = deviations(SchemaType.JSON, change -> allowed(change.next(), documents)
-                .containsAll(allowed(change.old(), documents)));
+        Deviations found = deviations(
+                SchemaType.JSON,
+                change -> allowed(change.next(), documents).containsAll(allowed(change.old(), documents)));
 
         // Confluent compares unions by their form, even if the next one allows all old documents.
         assertThat(found.onlyLibraryAccepts())

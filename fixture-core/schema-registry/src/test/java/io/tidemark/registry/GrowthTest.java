@@ -119,13 +119,15 @@ class GrowthTest {
                     .mapToLong(thread -> THREADS.getThreadAllocatedBytes(thread.threadId()))
                     .sum();
 
-            long bytes = allocatedBy(ofServer, round -> assertThat(new Rest(server.apicurioUrl())
-                            .send(
-                                    "POST /search/versions?artifactId=orders-value",
-                                    schema(0, 20).text())
-                            .at("/count")
-                            .asInt())
-                    .isOne());
+            long bytes = allocatedBy(
+                    ofServer,
+                    round -> assertThat(new Rest(server.apicurioUrl())
+                                    .send(
+                                            "POST /search/versions?artifactId=orders-value",
+                                            schema(0, 20).text())
+                                    .at("/count")
+                                    .asInt())
+                            .isOne());
 
             assertThat(bytes / count).isLessThan(10_000);
         }

@@ -146,28 +146,27 @@ class LimitsTest {
                     .filter(n -> n >= 0)
                     .boxed()
                     .toList();
-            SchemaSource schema =
-                    switch (type) {
-                        case AVRO ->
-                            whole(
-                                    type,
-                                    "{'type':'record','name':'T" + level + "','fields':["
-                                            + joined(
-                                                    used.size(),
-                                                    ",",
-                                                    n -> "{'name':'f" + n + "','type':'T" + used.get(n) + "'}")
-                                            + "]}");
-                        case JSON ->
-                            json("'properties':{"
-                                    + joined(used.size(), ",", n -> "'f" + n + "':{'$ref':'T" + used.get(n) + "'}")
-                                    + "}");
-                        case PROTOBUF ->
-                            proto("syntax = 'proto3';"
-                                    + joined(used.size(), "", n -> "import public 'T" + used.get(n) + "';")
-                                    + "message T" + level + " {"
-                                    + joined(used.size(), "", n -> "T" + used.get(n) + " f" + n + " = " + (n + 1) + ";")
-                                    + "}");
-                    };
+            SchemaSource schema = switch (type) {
+                case AVRO ->
+                    whole(
+                            type,
+                            "{'type':'record','name':'T" + level + "','fields':["
+                                    + joined(
+                                            used.size(),
+                                            ",",
+                                            n -> "{'name':'f" + n + "','type':'T" + used.get(n) + "'}")
+                                    + "]}");
+                case JSON ->
+                    json("'properties':{"
+                            + joined(used.size(), ",", n -> "'f" + n + "':{'$ref':'T" + used.get(n) + "'}")
+                            + "}");
+                case PROTOBUF ->
+                    proto("syntax = 'proto3';"
+                            + joined(used.size(), "", n -> "import public 'T" + used.get(n) + "';")
+                            + "message T" + level + " {"
+                            + joined(used.size(), "", n -> "T" + used.get(n) + " f" + n + " = " + (n + 1) + ";")
+                            + "}");
+            };
             for (int n : used) {
                 schema = schema.withReference("T" + n, type + "-" + n, 1);
             }

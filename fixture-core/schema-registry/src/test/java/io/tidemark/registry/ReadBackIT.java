@@ -231,8 +231,9 @@ class ReadBackIT {
         sent.forEach(bill -> producer.send(new ProducerRecord<>(plain.name(), bill)));
         producer.flush();
 
-        assertThat(plain).records(String.class, Bill.class).satisfy(all -> all.extracting("value")
-                .isEqualTo(sent));
+        assertThat(plain)
+                .records(String.class, Bill.class)
+                .satisfy(all -> all.extracting("value").isEqualTo(sent));
         consumer.subscribe(List.of(plain.name()));
         assertThat(consumer.poll(Duration.ofMinutes(1)).iterator().next().value())
                 .isEqualTo(sent.get(0));
@@ -249,7 +250,8 @@ class ReadBackIT {
     }
 
     private <T> void assertRead(Class<T> type, List<T> sent) {
-        assertThat(bills).records(String.class, type).satisfy(all -> all.extracting("value")
-                .isEqualTo(sent));
+        assertThat(bills)
+                .records(String.class, type)
+                .satisfy(all -> all.extracting("value").isEqualTo(sent));
     }
 }

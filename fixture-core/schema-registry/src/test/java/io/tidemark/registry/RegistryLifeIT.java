@@ -55,9 +55,11 @@ class RegistryLifeIT {
             assertThat(rest.send("GET /subjects").text()).isEqualTo("['a']");
             assertThatThrownBy(() -> cluster.services().start(DECLARED)).hasMessageContaining("already has");
         }
-        await("the threads of the server end").until(() -> Thread.getAllStackTraces().keySet().stream()
-                .map(Thread::getName)
-                .noneMatch(name -> name.startsWith("tidemark-schema-registry") || name.equals("HTTP-Dispatcher")));
+        await("the threads of the server end")
+                .until(() -> Thread.getAllStackTraces().keySet().stream()
+                        .map(Thread::getName)
+                        .noneMatch(
+                                name -> name.startsWith("tidemark-schema-registry") || name.equals("HTTP-Dispatcher")));
     }
 
     @Test

@@ -96,8 +96,10 @@ class RegistrySecurityIT {
         Rest rest = new Rest(registry.url());
         assertThatThrownBy(() -> rest.send("GET /subjects")).hasCauseInstanceOf(SSLException.class);
         SSLContext trust = trusting(cluster.clientConfig().get("schema.registry.ssl.truststore.certificates"));
-        rest.send("GET /subjects", new byte[0], http -> ((HttpsURLConnection) http)
-                        .setSSLSocketFactory(trust.getSocketFactory()))
+        rest.send(
+                        "GET /subjects",
+                        new byte[0],
+                        http -> ((HttpsURLConnection) http).setSSLSocketFactory(trust.getSocketFactory()))
                 .hasError(401);
     }
 

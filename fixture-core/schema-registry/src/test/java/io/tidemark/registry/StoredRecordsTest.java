@@ -80,10 +80,12 @@ class StoredRecordsTest extends ServedInMemory {
     void secondFormatIsServedAsItIsStored() throws IOException {
         Map<String, JsonNode> stored = load("format-2-9a580669.txt");
 
-        assertThat(stored).hasSize(8).allSatisfy((subject, value) -> assertThat(
-                        rest.send("GET /subjects/" + subject + "/versions/1?deleted=true")
-                                .at(""))
-                .isEqualTo(((ObjectNode) value).remove(List.of("globalId", "format"))));
+        assertThat(stored)
+                .hasSize(8)
+                .allSatisfy((subject, value) -> assertThat(
+                                rest.send("GET /subjects/" + subject + "/versions/1?deleted=true")
+                                        .at(""))
+                        .isEqualTo(((ObjectNode) value).remove(List.of("globalId", "format"))));
         assertThat(rest.register("mixed", SchemaSource.file("escapes/mixed.proto"))
                         .id())
                 .isEqualTo(5);

@@ -114,9 +114,9 @@ final class GivenUpWrite {
                         .forEachWhile(record -> !Fields.wordsOf(record).containsAll(known.copied)))
                 .map(later -> later.getKey().topic())
                 .findFirst();
-        otherTopic = otherTopic.or(
-                () -> new RefusedWrite(write, account).possibleDeadLetter().map(later -> later.partition()
-                        .topic()));
+        otherTopic = otherTopic.or(() -> new RefusedWrite(write, account)
+                .possibleDeadLetter()
+                .map(later -> later.partition().topic()));
     }
 
     /** Returns true if the application has written nothing for the input. It still may, also after its commit, as the relay of an outbox does. */

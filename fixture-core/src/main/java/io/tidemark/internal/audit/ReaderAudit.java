@@ -68,11 +68,12 @@ final class ReaderAudit {
 
     /** Returns true if a silent consumer has got records that it has not tried to commit. It may be blocked in its work on them. */
     boolean mayBeAtWork() {
-        return silent.stream().anyMatch(client -> account.deliveries().stream()
-                .filter(delivery -> delivery.clientId().equals(client.id()) && start.isBefore(delivery.when()))
-                .anyMatch(delivery -> client.askedCommit(delivery.partition())
-                        .filter(asked -> asked.offset() >= delivery.endOffset())
-                        .isEmpty()));
+        return silent.stream()
+                .anyMatch(client -> account.deliveries().stream()
+                        .filter(delivery -> delivery.clientId().equals(client.id()) && start.isBefore(delivery.when()))
+                        .anyMatch(delivery -> client.askedCommit(delivery.partition())
+                                .filter(asked -> asked.offset() >= delivery.endOffset())
+                                .isEmpty()));
     }
 
     private static boolean hasSent(ClientProfile client, Stream<ApiKey> apis, When since) {

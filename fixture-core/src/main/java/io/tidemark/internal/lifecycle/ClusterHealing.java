@@ -252,7 +252,8 @@ public final class ClusterHealing {
         if (!missing.isEmpty()) {
             warnings.accept(
                     "cluster",
-                    "had not recovered beside the faults that the heal left, and the test went on: " + missing.getFirst());
+                    "had not recovered beside the faults that the heal left, and the test went on: "
+                            + missing.getFirst());
         }
         if (!obstacles.takeLostHeartbeats()) {
             return;

@@ -96,7 +96,8 @@ public final class LeaderElection {
     public ClusterView viewOf(List<NewLeader> leaders) {
         return leaders.size() == 1
                 ? nodes.view(
-                        leaders.getFirst().state().topic(), leaders.getFirst().state().partition())
+                        leaders.getFirst().state().topic(),
+                        leaders.getFirst().state().partition())
                 : nodes.view();
     }
 
@@ -158,8 +159,10 @@ public final class LeaderElection {
 
     private static void requireAssigned(List<Assignment> assignments, AlterPartitionReassignmentsResponse response) {
         require(response.errorCode(), describe(assignments.getFirst().state().name(), assignments.size()), ASSIGN);
-        response.responses().forEach(topic -> topic.partitions()
-                .forEach(result -> require(result.errorCode(), topic.name() + "-" + result.partitionIndex(), ASSIGN)));
+        response.responses()
+                .forEach(topic -> topic.partitions()
+                        .forEach(result ->
+                                require(result.errorCode(), topic.name() + "-" + result.partitionIndex(), ASSIGN)));
     }
 
     /** @param mayBeNeedless tells whether ELECTION_NOT_NEEDED is a success */
@@ -180,10 +183,12 @@ public final class LeaderElection {
                 ELECT + " " + subject);
         ElectLeadersResponse response = answer.response();
         require(response.errorCode(), subject, ELECT);
-        response.replicaElectionResults().forEach(result -> result.partitionResult().stream()
-                .filter(elected ->
-                        !mayBeNeedless.test(answer) || elected.errorCode() != ErrorCode.ELECTION_NOT_NEEDED.code())
-                .forEach(elected -> require(elected.errorCode(), result.topic() + "-" + elected.partitionId(), ELECT)));
+        response.replicaElectionResults()
+                .forEach(result -> result.partitionResult().stream()
+                        .filter(elected -> !mayBeNeedless.test(answer)
+                                || elected.errorCode() != ErrorCode.ELECTION_NOT_NEEDED.code())
+                        .forEach(elected ->
+                                require(elected.errorCode(), result.topic() + "-" + elected.partitionId(), ELECT)));
     }
 
     private static TopicPartition nameOf(PartitionState state) {

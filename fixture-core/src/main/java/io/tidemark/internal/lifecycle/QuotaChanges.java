@@ -61,10 +61,14 @@ public final class QuotaChanges {
         List<EntryData> removals = new ArrayList<>();
         for (DescribeClientQuotasResponse.EntryData entry : all()) {
             EntryData removal = new EntryData();
-            entry.entity().forEach(part -> removal.entity()
-                    .add(new EntityData().setEntityType(part.entityType()).setEntityName(part.entityName())));
-            entry.values().forEach(quota -> removal.ops()
-                    .add(new OpData().setKey(quota.key()).setRemove(true)));
+            entry.entity()
+                    .forEach(part -> removal.entity()
+                            .add(new EntityData()
+                                    .setEntityType(part.entityType())
+                                    .setEntityName(part.entityName())));
+            entry.values()
+                    .forEach(quota ->
+                            removal.ops().add(new OpData().setKey(quota.key()).setRemove(true)));
             removals.add(removal);
         }
         if (!removals.isEmpty()) {

@@ -68,8 +68,10 @@ final class ReplicaReassignment {
     private List<Assignment> plan(List<PartitionState> moving) {
         Map<Integer, Integer> loads = new TreeMap<>();
         nodes.runningBrokerIds().stream().filter(id -> id != brokerId).forEach(id -> loads.put(id, 0));
-        nodes.view().partitions().forEach(state -> state.replicaIds()
-                .forEach(id -> loads.computeIfPresent(id, (key, count) -> count + 1)));
+        nodes.view()
+                .partitions()
+                .forEach(state ->
+                        state.replicaIds().forEach(id -> loads.computeIfPresent(id, (key, count) -> count + 1)));
         List<Assignment> plan = new ArrayList<>();
         for (PartitionState state : moving) {
             List<Integer> replicas = new ArrayList<>(state.replicaIds());

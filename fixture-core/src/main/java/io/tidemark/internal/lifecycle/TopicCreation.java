@@ -93,7 +93,8 @@ final class TopicCreation {
                 .map(MetadataReport.Partition::replicas)
                 .toList();
         boolean hasReplicas = wanted.assignments().isEmpty()
-                ? replicas.size() == wanted.numPartitions() && replicas.getFirst().size() == wanted.replicationFactor()
+                ? replicas.size() == wanted.numPartitions()
+                        && replicas.getFirst().size() == wanted.replicationFactor()
                 : replicas.equals(wanted.assignments().stream()
                         .map(CreateTopicsRequest.CreatableReplicaAssignment::brokerIds)
                         .toList());
@@ -119,10 +120,11 @@ final class TopicCreation {
             } else {
                 assign(wanted, topic.replicas());
             }
-            topic.config().forEach((name, value) -> wanted.configs()
-                    .add(new CreateTopicsRequest.CreatableTopicConfig()
-                            .setName(name)
-                            .setValue(value)));
+            topic.config()
+                    .forEach((name, value) -> wanted.configs()
+                            .add(new CreateTopicsRequest.CreatableTopicConfig()
+                                    .setName(name)
+                                    .setValue(value)));
             request.topics().add(wanted);
         }
         return request;

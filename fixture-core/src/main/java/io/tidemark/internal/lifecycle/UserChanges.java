@@ -101,12 +101,14 @@ public final class UserChanges {
     void deleteUndeclared() {
         mechanisms.retainAll(declaredMechanisms);
         Map<String, String> declared = security.declaredPasswords();
-        describe().results().forEach(user -> user.credentialInfos().forEach(credential -> {
-            if (!declared.containsKey(user.user())
-                    || mechanisms.stream().noneMatch(hash -> hash.id() == credential.mechanism())) {
-                deleteCredential(user.user(), credential.mechanism(), true);
-            }
-        }));
+        describe()
+                .results()
+                .forEach(user -> user.credentialInfos().forEach(credential -> {
+                    if (!declared.containsKey(user.user())
+                            || mechanisms.stream().noneMatch(hash -> hash.id() == credential.mechanism())) {
+                        deleteCredential(user.user(), credential.mechanism(), true);
+                    }
+                }));
         security.passwords().keySet().stream()
                 .filter(user -> !declared.containsKey(user))
                 .forEach(security::remove);

@@ -48,8 +48,9 @@ public final class Main {
 
     private static void run(Options options) throws IOException {
         // The names by which clients reach the brokers are also names of the HTTP servers.
-        options.published().forEach(address -> System.getProperties()
-                .merge(HttpGuard.PROPERTY, address.host(), (hosts, added) -> hosts + "," + added));
+        options.published()
+                .forEach(address -> System.getProperties()
+                        .merge(HttpGuard.PROPERTY, address.host(), (hosts, added) -> hosts + "," + added));
         CompletableFuture<Cluster> starting = new CompletableFuture<>();
         // The folder of the cluster is also deleted if the process is stopped during the start.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> closeWhenStarted(starting), "tidemark-stop"));
@@ -64,8 +65,10 @@ public final class Main {
         // Its threads keep the process running.
         ClusterApi api = new ClusterApi(cluster, options.clientListener());
         System.out.println("control.url=" + ControlServer.start(options.httpHost(), options.httpPort(), api));
-        cluster.services().all().forEach(service -> new TreeMap<>(service.clientConfig())
-                .forEach((name, value) -> System.out.println(name + "=" + value.replace("\n", "\\n"))));
+        cluster.services()
+                .all()
+                .forEach(service -> new TreeMap<>(service.clientConfig())
+                        .forEach((name, value) -> System.out.println(name + "=" + value.replace("\n", "\\n"))));
         cluster.services().find(ClusterPage.class).ifPresent(page -> System.out.println("page.url=" + page.address()));
         System.out.println("bootstrap.servers=" + api.bootstrapServers());
         if (options.stopsWithInput()) {

@@ -41,9 +41,9 @@ record OpenedRecording(Path file, @Nullable Duration at, List<String> arguments)
     /** Starts the cluster. The recorded members leave their groups, so that an application gets their partitions at once. */
     Cluster start() {
         ClusterRecording recording = ClusterRecording.read(file);
-        Cluster cluster =
-                recording.open(at == null ? recording.length() : at, recorded -> Options.parse(arguments, recorded)
-                        .startNodes());
+        Cluster cluster = recording.open(
+                at == null ? recording.length() : at,
+                recorded -> Options.parse(arguments, recorded).startNodes());
         try {
             cluster.groups().expireDisconnectedMembers();
             return cluster;

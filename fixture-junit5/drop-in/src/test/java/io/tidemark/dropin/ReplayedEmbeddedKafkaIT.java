@@ -119,10 +119,12 @@ class ReplayedEmbeddedKafkaIT {
     @Test
     @Tag("long")
     void theAnnotationFindsARepeatedRecord() {
-        assertThat(failuresOf(Billing.class)).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessageContainingAll(
-                        "Billing.bills: 1 record to orders, ", "at least once: an equal record is repeated")
-                .hasMessageNotContainingAny("NOT SEEN", "not replayed"));
+        assertThat(failuresOf(Billing.class))
+                .singleElement()
+                .satisfies(failure -> assertThat(failure)
+                        .hasMessageContainingAll(
+                                "Billing.bills: 1 record to orders, ", "at least once: an equal record is repeated")
+                        .hasMessageNotContainingAny("NOT SEEN", "not replayed"));
     }
 
     /** It has no application, which the replay notices only if it has recorded the order. */

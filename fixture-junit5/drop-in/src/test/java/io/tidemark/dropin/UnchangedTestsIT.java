@@ -77,10 +77,12 @@ class UnchangedTestsIT {
     void failureHasTheEvidenceOfItsOwnContextOnly() {
         List<Throwable> failures = failures(run(Map.of(), Failing.class, Passing.class, FailingInTheSameContext.class));
 
-        assertThat(failures).hasSize(2).allSatisfy(failure -> assertThat(pageOf(failure))
-                .content()
-                .contains("failed-0")
-                .doesNotContain("passed-0"));
+        assertThat(failures)
+                .hasSize(2)
+                .allSatisfy(failure -> assertThat(pageOf(failure))
+                        .content()
+                        .contains("failed-0")
+                        .doesNotContain("passed-0"));
         assertThat(evidence).isDirectoryRecursivelyContaining("glob:**Failing.fails/cluster.html");
     }
 
@@ -144,11 +146,12 @@ class UnchangedTestsIT {
 
     @Test
     void failureHasTheEvidenceOfTheContainerThatItsTryBlockHasClosed() {
-        assertThat(failures(run(Map.of(), ClosesItsOwn.class))).singleElement().satisfies(failure -> assertThat(
-                        pageOf(failure))
-                .content()
-                .contains("tickets-0")
-                .doesNotContain("unused-0"));
+        assertThat(failures(run(Map.of(), ClosesItsOwn.class)))
+                .singleElement()
+                .satisfies(failure -> assertThat(pageOf(failure))
+                        .content()
+                        .contains("tickets-0")
+                        .doesNotContain("unused-0"));
     }
 
     static class StartsItsOwn {

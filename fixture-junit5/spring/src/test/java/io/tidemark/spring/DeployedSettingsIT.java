@@ -40,9 +40,10 @@ class DeployedSettingsIT {
 
         order(producer, "40");
         // The move may have prevented the commit of the first order, which is then billed again.
-        assertThat(cluster.topic("bills")).eventually(Duration.ofMinutes(1)).satisfies(bills -> assertThat(
-                        bills.committedRecords())
-                .anyMatch(bill -> "bill for 40".equals(bill.valueText())));
+        assertThat(cluster.topic("bills"))
+                .eventually(Duration.ofMinutes(1))
+                .satisfies(bills ->
+                        assertThat(bills.committedRecords()).anyMatch(bill -> "bill for 40".equals(bill.valueText())));
     }
 
     private static void order(Producer<String, String> producer, String amount) throws Exception {

@@ -99,8 +99,9 @@ class SeveralMappersIT {
         producer.send(new ProducerRecord<>(bills.name(), new ObjectMapper().writeValueAsString(sent)))
                 .get();
 
-        assertThat(bills).records(String.class, Bill.class).satisfy(all -> all.extracting("value")
-                .containsExactly(sent));
+        assertThat(bills)
+                .records(String.class, Bill.class)
+                .satisfy(all -> all.extracting("value").containsExactly(sent));
     }
 
     @Test
@@ -109,7 +110,8 @@ class SeveralMappersIT {
         producer.send(new ProducerRecord<>(bills.name(), "k", "{\"order_id\":\"serializer\"}"))
                 .get();
 
-        assertThat(bills).records(String.class, Bill.class).satisfy(all -> all.extracting("value.orderId")
-                .containsExactly("bean", "serializer"));
+        assertThat(bills)
+                .records(String.class, Bill.class)
+                .satisfy(all -> all.extracting("value.orderId").containsExactly("bean", "serializer"));
     }
 }

@@ -35,8 +35,9 @@ final class JUnitMeasurement {
             Figure cpu = isRunning ? Figure.JUNIT_ON_RUNNING_CPU : Figure.JUNIT_CPU;
             cpu.report(Figure.cpuMs());
         }
-        outcome.getSummary().getFailures().forEach(failure -> failure.getException()
-                .printStackTrace());
+        outcome.getSummary()
+                .getFailures()
+                .forEach(failure -> failure.getException().printStackTrace());
         // Exit even if a cluster has left a thread behind.
         System.exit(hasPassed ? 0 : 1);
     }

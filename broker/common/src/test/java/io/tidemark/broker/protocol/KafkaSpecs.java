@@ -91,11 +91,10 @@ final class KafkaSpecs {
     }
 
     private static Subject subject(MessageSpec spec, String text, Map<String, String> classes) {
-        String suffix =
-                switch (spec.kind()) {
-                    case "request", "response", "header" -> "Data";
-                    default -> "";
-                };
+        String suffix = switch (spec.kind()) {
+            case "request", "response", "header" -> "Data";
+            default -> "";
+        };
         String kafkaName = classes.get(spec.name() + suffix);
         if (kafkaName == null) {
             throw new IllegalStateException("There is no class of Kafka for spec " + spec.family() + "/" + spec.name());

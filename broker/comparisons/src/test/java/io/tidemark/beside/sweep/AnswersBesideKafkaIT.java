@@ -130,8 +130,9 @@ class AnswersBesideKafkaIT {
     }
 
     private static Stream<String> versions(ApiKey api) {
-        return api.listeners().stream().flatMap(listener -> IntStream.rangeClosed(
-                        api.minVersion(), api.maxStableVersion())
-                .mapToObj(version -> listener.name().toLowerCase(Locale.ROOT) + " " + api.name() + " " + version));
+        return api.listeners().stream()
+                .flatMap(listener -> IntStream.rangeClosed(api.minVersion(), api.maxStableVersion())
+                        .mapToObj(version ->
+                                listener.name().toLowerCase(Locale.ROOT) + " " + api.name() + " " + version));
     }
 }

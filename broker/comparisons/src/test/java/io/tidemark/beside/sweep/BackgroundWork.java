@@ -26,11 +26,12 @@ final class BackgroundWork {
             case END_TXN, INIT_PRODUCER_ID -> {
                 JsonNode id = MessageJson.tree(fields).path("transactionalId");
                 if (id.isTextual()) {
-                    until("the markers of a transaction", () -> !ask(
-                                    ApiKey.DESCRIBE_TRANSACTIONS, "{transactionalIds: [" + id + "]}")
-                            .findPath("transactionState")
-                            .asText()
-                            .startsWith("Prepare"));
+                    until(
+                            "the markers of a transaction",
+                            () -> !ask(ApiKey.DESCRIBE_TRANSACTIONS, "{transactionalIds: [" + id + "]}")
+                                    .findPath("transactionState")
+                                    .asText()
+                                    .startsWith("Prepare"));
                 }
             }
             case SHARE_GROUP_HEARTBEAT -> {
@@ -67,11 +68,13 @@ final class BackgroundWork {
                 .map(JsonNode::asText)
                 .filter(name -> name.startsWith("shared"))
                 .toList();
-        until("the state of share partitions", () -> ask(
-                        ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS,
-                        "{groups: [{groupId: " + heartbeat.get("groupId") + ", topics: null}]}")
-                .findValuesAsText("topicName")
-                .containsAll(existing));
+        until(
+                "the state of share partitions",
+                () -> ask(
+                                ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS,
+                                "{groups: [{groupId: " + heartbeat.get("groupId") + ", topics: null}]}")
+                        .findValuesAsText("topicName")
+                        .containsAll(existing));
     }
 
     private JsonNode ask(ApiKey api, String fields) throws IOException {

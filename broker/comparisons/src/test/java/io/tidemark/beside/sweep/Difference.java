@@ -63,8 +63,10 @@ final class Difference {
             }
         }
         Set<String> results = new TreeSet<>(isResult ? Set.of(plain.toString()) : Set.of());
-        entry.properties().stream().filter(field -> field.getValue().isArray()).forEach(list -> list.getValue()
-                .forEach(inner -> results.addAll(results(plain + list.getKey(), inner))));
+        entry.properties().stream()
+                .filter(field -> field.getValue().isArray())
+                .forEach(list ->
+                        list.getValue().forEach(inner -> results.addAll(results(plain + list.getKey(), inner))));
         return results;
     }
 

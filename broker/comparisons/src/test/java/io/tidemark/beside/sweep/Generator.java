@@ -66,10 +66,11 @@ final class Generator {
 
     private Request request(Scene.Line line, ListenerType listener, int version, int changes) {
         Map<String, String> values = new HashMap<>();
-        String text = REMEMBERED.matcher(resolve(line.fields(), values)).replaceAll(found -> memory.getOrDefault(
-                        found.group(1), MissingNode.getInstance())
-                .path(found.group(2))
-                .asText("0"));
+        String text = REMEMBERED
+                .matcher(resolve(line.fields(), values))
+                .replaceAll(found -> memory.getOrDefault(found.group(1), MissingNode.getInstance())
+                        .path(found.group(2))
+                        .asText("0"));
         Variation variation = new Variation(
                 random,
                 SPECS.computeIfAbsent(line.name() + version, key -> Field.of(line.name(), version)),

@@ -30,8 +30,9 @@ public record ServerParts(SuiteNode node, SharedServer shared) {
     }
 
     private MetadataLoader loader() {
-        return StandIn.of(MetadataLoader.class, Map.of("lastAppliedOffset", call -> metadata()
-                .lastOffset()));
+        return StandIn.of(
+                MetadataLoader.class,
+                Map.of("lastAppliedOffset", call -> metadata().lastOffset()));
     }
 
     public KafkaRaftManager<?> raftManager() {

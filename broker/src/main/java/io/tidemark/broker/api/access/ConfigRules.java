@@ -79,12 +79,11 @@ final class ConfigRules {
     }
 
     private static ErrorCode refusal(Client client, AclOperation operation, byte configType, String name) {
-        ResourceType type =
-                switch (configType) {
-                    case ConfigResource.TOPIC -> ResourceType.TOPIC;
-                    case ConfigResource.GROUP -> ResourceType.GROUP;
-                    default -> ResourceType.CLUSTER;
-                };
+        ResourceType type = switch (configType) {
+            case ConfigResource.TOPIC -> ResourceType.TOPIC;
+            case ConfigResource.GROUP -> ResourceType.GROUP;
+            default -> ResourceType.CLUSTER;
+        };
         return client.refusal(operation, type, type == ResourceType.CLUSTER ? ResourceType.CLUSTER_NAME : name);
     }
 }

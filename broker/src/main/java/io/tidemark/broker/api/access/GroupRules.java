@@ -129,10 +129,11 @@ final class GroupRules {
 
     private static OffsetDeleteResponseTopic failed(OffsetDeleteRequestTopic topic, ErrorCode error) {
         OffsetDeleteResponseTopic failed = new OffsetDeleteResponseTopic().setName(topic.name());
-        topic.partitions().forEach(partition -> failed.partitions()
-                .add(new OffsetDeleteResponse.OffsetDeleteResponsePartition()
-                        .setPartitionIndex(partition.partitionIndex())
-                        .setErrorCode(error.code())));
+        topic.partitions()
+                .forEach(partition -> failed.partitions()
+                        .add(new OffsetDeleteResponse.OffsetDeleteResponsePartition()
+                                .setPartitionIndex(partition.partitionIndex())
+                                .setErrorCode(error.code())));
         return failed;
     }
 

@@ -86,9 +86,10 @@ final class EndOffsets {
 
     private static Map<Integer, Long> offsets(ListOffsetsResponse response) {
         Map<Integer, Long> offsets = new TreeMap<>();
-        response.topics().forEach(topic -> topic.partitions().stream()
-                .filter(partition -> partition.errorCode() == ErrorCode.NONE.code())
-                .forEach(partition -> offsets.put(partition.partitionIndex(), partition.offset())));
+        response.topics()
+                .forEach(topic -> topic.partitions().stream()
+                        .filter(partition -> partition.errorCode() == ErrorCode.NONE.code())
+                        .forEach(partition -> offsets.put(partition.partitionIndex(), partition.offset())));
         return offsets;
     }
 }

@@ -19,12 +19,11 @@ public record RebalanceProtocols(List<String> enabled) {
 
     /** Returns a handler that refuses every request if the API belongs to a disabled protocol, else the same handler. */
     public ApiHandler<?> guard(ApiHandler<?> handler) {
-        boolean isEnabled =
-                switch (handler.apiKey()) {
-                    case CONSUMER_GROUP_HEARTBEAT, CONSUMER_GROUP_DESCRIBE -> enabled.contains("consumer");
-                    case STREAMS_GROUP_HEARTBEAT, STREAMS_GROUP_DESCRIBE -> enabled.contains("streams");
-                    default -> true;
-                };
+        boolean isEnabled = switch (handler.apiKey()) {
+            case CONSUMER_GROUP_HEARTBEAT, CONSUMER_GROUP_DESCRIBE -> enabled.contains("consumer");
+            case STREAMS_GROUP_HEARTBEAT, STREAMS_GROUP_DESCRIBE -> enabled.contains("streams");
+            default -> true;
+        };
         return isEnabled ? handler : new Refusing<>(handler);
     }
 

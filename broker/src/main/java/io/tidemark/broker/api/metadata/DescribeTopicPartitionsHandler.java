@@ -140,10 +140,11 @@ public final class DescribeTopicPartitionsHandler implements ApiHandler<Describe
     public DescribeTopicPartitionsResponse errorResponse(
             DescribeTopicPartitionsRequest request, short version, ErrorCode error) {
         DescribeTopicPartitionsResponse response = new DescribeTopicPartitionsResponse();
-        request.topics().forEach(topic -> response.topics()
-                .add(new DescribeTopicPartitionsResponseTopic()
-                        .setName(topic.name())
-                        .setErrorCode(error.code())));
+        request.topics()
+                .forEach(topic -> response.topics()
+                        .add(new DescribeTopicPartitionsResponseTopic()
+                                .setName(topic.name())
+                                .setErrorCode(error.code())));
         return response;
     }
 }

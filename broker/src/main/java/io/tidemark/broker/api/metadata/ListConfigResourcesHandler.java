@@ -50,10 +50,11 @@ public final class ListConfigResourcesHandler implements ApiHandler<ListConfigRe
         ClusterView view = new ClusterView(metadata.get(), context.listenerName());
         for (byte type : TYPES) {
             if (wanted.contains(type)) {
-                names(type, view).forEach(name -> response.configResources()
-                        .add(new ListConfigResourcesResponse.ConfigResource()
-                                .setResourceType(type)
-                                .setResourceName(name)));
+                names(type, view)
+                        .forEach(name -> response.configResources()
+                                .add(new ListConfigResourcesResponse.ConfigResource()
+                                        .setResourceType(type)
+                                        .setResourceName(name)));
             }
         }
         context.respond(response);

@@ -76,8 +76,11 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         }
         List<MetadataRequestTopic> asked = request.topics();
         if (asked == null || (version == 0 && asked.isEmpty())) {
-            view.image().topics().byName().values().forEach(topic -> response.topics()
-                    .add(known(topic, view, version)));
+            view.image()
+                    .topics()
+                    .byName()
+                    .values()
+                    .forEach(topic -> response.topics().add(known(topic, view, version)));
         } else {
             addAsked(asked, request, view, version, response);
         }

@@ -129,12 +129,16 @@ public final class ForwardedApis {
                         (request, error) -> new AddRaftVoterResponse().setErrorCode(error.code()));
             case REMOVE_RAFT_VOTER ->
                 new ForwardingHandler<RemoveRaftVoterRequest>(
-                        api, channel, request -> DEFAULT_TIMEOUT_MS, (request, error) -> new RemoveRaftVoterResponse()
-                                .setErrorCode(error.code()));
+                        api,
+                        channel,
+                        request -> DEFAULT_TIMEOUT_MS,
+                        (request, error) -> new RemoveRaftVoterResponse().setErrorCode(error.code()));
             case DESCRIBE_QUORUM ->
                 new ForwardingHandler<DescribeQuorumRequest>(
-                        api, channel, request -> DEFAULT_TIMEOUT_MS, (request, error) -> new DescribeQuorumResponse()
-                                .setErrorCode(error.code()));
+                        api,
+                        channel,
+                        request -> DEFAULT_TIMEOUT_MS,
+                        (request, error) -> new DescribeQuorumResponse().setErrorCode(error.code()));
             default -> null;
         };
     }

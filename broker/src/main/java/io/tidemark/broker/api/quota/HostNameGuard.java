@@ -80,10 +80,11 @@ public final class HostNameGuard extends ForwardingHandler<AlterClientQuotasRequ
                 .setErrorCode(ErrorCode.INVALID_REQUEST.code())
                 .setErrorMessage("The ip is [" + name + "]; expected an IP address, the name of a host that has one, or"
                         + " the default");
-        entry.entity().forEach(part -> result.entity()
-                .add(new AlterClientQuotasResponse.EntityData()
-                        .setEntityType(part.entityType())
-                        .setEntityName(part.entityName())));
+        entry.entity()
+                .forEach(part -> result.entity()
+                        .add(new AlterClientQuotasResponse.EntityData()
+                                .setEntityType(part.entityType())
+                                .setEntityName(part.entityName())));
         return result;
     }
 }

@@ -26,9 +26,11 @@ public final class LoginHandlers {
                 new Unexpected<SaslHandshakeRequest>(
                         api, error -> new SaslHandshakeResponse().setErrorCode(error.code()));
             case SASL_AUTHENTICATE ->
-                new Unexpected<SaslAuthenticateRequest>(api, error -> new SaslAuthenticateResponse()
-                        .setErrorCode(error.code())
-                        .setErrorMessage("This connection expects no login"));
+                new Unexpected<SaslAuthenticateRequest>(
+                        api,
+                        error -> new SaslAuthenticateResponse()
+                                .setErrorCode(error.code())
+                                .setErrorMessage("This connection expects no login"));
             default -> null;
         };
     }

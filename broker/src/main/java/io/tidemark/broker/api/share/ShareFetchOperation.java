@@ -174,11 +174,12 @@ final class ShareFetchOperation implements DelayedOperation {
                     .setErrorCode(read.error().code())
                     .setAcknowledgeErrorCode(acknowledgeError.code())
                     .setRecords(read.records() == null ? BufferRecords.EMPTY : read.records());
-            read.acquired().forEach(range -> data.acquiredRecords()
-                    .add(new ShareFetchResponse.AcquiredRecords()
-                            .setFirstOffset(range.firstOffset())
-                            .setLastOffset(range.lastOffset())
-                            .setDeliveryCount(range.deliveryCount())));
+            read.acquired()
+                    .forEach(range -> data.acquiredRecords()
+                            .add(new ShareFetchResponse.AcquiredRecords()
+                                    .setFirstOffset(range.firstOffset())
+                                    .setLastOffset(range.lastOffset())
+                                    .setDeliveryCount(range.deliveryCount())));
             LeaderHints.Leader leader = ShareLeaders.hint(
                     with.partitions().image(),
                     hints,

@@ -60,8 +60,9 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
             for (int i = 0; i < errors.size(); i++) {
                 parts.get(i).answer.setErrorCode(errors.get(i).code());
             }
-            response.markers().removeIf(marker -> marker.topics().stream()
-                    .allMatch(topic -> topic.partitions().isEmpty()));
+            response.markers()
+                    .removeIf(marker -> marker.topics().stream()
+                            .allMatch(topic -> topic.partitions().isEmpty()));
             context.respond(response);
         });
         for (int i = 0; i < parts.size(); i++) {

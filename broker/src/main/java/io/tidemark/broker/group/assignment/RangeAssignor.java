@@ -32,9 +32,11 @@ public final class RangeAssignor implements PartitionAssignor {
     @Override
     public SortedMap<String, Assignment> assign(AssignorInput input) {
         SortedMap<Uuid, Ranges> ranges = new TreeMap<>();
-        input.members().values().forEach(member -> member.topicIds()
-                .forEach(topicId ->
-                        ranges.computeIfAbsent(topicId, id -> new Ranges(input.partitionCount(id))).members++));
+        input.members()
+                .values()
+                .forEach(member -> member.topicIds()
+                        .forEach(topicId ->
+                                ranges.computeIfAbsent(topicId, id -> new Ranges(input.partitionCount(id))).members++));
         List<Map.Entry<String, AssignorInput.Member>> members =
                 new ArrayList<>(input.members().entrySet());
         members.sort(ORDER);

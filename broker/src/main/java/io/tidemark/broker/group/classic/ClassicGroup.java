@@ -68,7 +68,8 @@ final class ClassicGroup implements Group {
         for (Member member : members) {
             group.put(member);
         }
-        group.leaderId = leaderId == null && !members.isEmpty() ? members.getFirst().id() : leaderId;
+        group.leaderId =
+                leaderId == null && !members.isEmpty() ? members.getFirst().id() : leaderId;
         group.state = members.isEmpty() ? new GroupState.Empty() : new GroupState.Stable();
         return group;
     }

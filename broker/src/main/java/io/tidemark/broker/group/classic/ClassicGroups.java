@@ -164,10 +164,13 @@ public final class ClassicGroups {
 
     /** Tells the waiting members of a group to rejoin, because it becomes a consumer group. */
     public void release(String groupId, ResultBuilder builder) {
-        with(groupId, group -> group.members().forEach(member -> {
-            rebalances.answerJoin(member, JoinAnswers.joinError(ErrorCode.REBALANCE_IN_PROGRESS, member.id()), builder);
-            rebalances.answerSync(member, JoinAnswers.syncError(ErrorCode.REBALANCE_IN_PROGRESS), builder);
-        }));
+        with(
+                groupId,
+                group -> group.members().forEach(member -> {
+                    rebalances.answerJoin(
+                            member, JoinAnswers.joinError(ErrorCode.REBALANCE_IN_PROGRESS, member.id()), builder);
+                    rebalances.answerSync(member, JoinAnswers.syncError(ErrorCode.REBALANCE_IN_PROGRESS), builder);
+                }));
     }
 
     /** Writes the record of a group that was a consumer group, and starts a rebalance if {@code mustRebalance}. */

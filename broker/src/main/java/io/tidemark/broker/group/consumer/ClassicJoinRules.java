@@ -92,9 +92,10 @@ final class ClassicJoinRules {
     private static void checkProtocols(
             Collection<ConsumerMember> members, String protocolType, List<MemberProtocol> protocols) {
         boolean isSupported = ConsumerProtocol.TYPE.equals(protocolType)
-                && protocols.stream().anyMatch(protocol -> members.stream()
-                        .map(member -> member.profile().classic())
-                        .allMatch(classic -> classic == null || supports(classic, protocol.name())));
+                && protocols.stream()
+                        .anyMatch(protocol -> members.stream()
+                                .map(member -> member.profile().classic())
+                                .allMatch(classic -> classic == null || supports(classic, protocol.name())));
         if (!isSupported) {
             throw inconsistent("The group has no member protocol in common with " + protocols);
         }

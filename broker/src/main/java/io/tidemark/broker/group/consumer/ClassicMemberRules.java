@@ -76,9 +76,10 @@ final class ClassicMemberRules {
     /** Returns whether other members still own a partition that this member shall get. */
     private static boolean waitsForOthers(ConsumerGroup group, ConsumerMember member) {
         Assignment target = group.target().of(member.id());
-        return target.partitions().entrySet().stream().anyMatch(topic -> topic.getValue().stream()
-                .anyMatch(partition -> !member.progress().assigned().contains(topic.getKey(), partition)
-                        && group.isOwned(topic.getKey(), partition)));
+        return target.partitions().entrySet().stream()
+                .anyMatch(topic -> topic.getValue().stream()
+                        .anyMatch(partition -> !member.progress().assigned().contains(topic.getKey(), partition)
+                                && group.isOwned(topic.getKey(), partition)));
     }
 
     private static ConsumerMember member(

@@ -58,13 +58,15 @@ final class OwnedPartitions {
     }
 
     boolean containsAll(Assignment partitions) {
-        return partitions.partitions().entrySet().stream().allMatch(topic -> topic.getValue().stream()
-                .allMatch(partition -> contains(topic.getKey(), partition)));
+        return partitions.partitions().entrySet().stream()
+                .allMatch(
+                        topic -> topic.getValue().stream().allMatch(partition -> contains(topic.getKey(), partition)));
     }
 
     boolean containsAny(Assignment partitions) {
-        return partitions.partitions().entrySet().stream().anyMatch(topic -> topic.getValue().stream()
-                .anyMatch(partition -> contains(topic.getKey(), partition)));
+        return partitions.partitions().entrySet().stream()
+                .anyMatch(
+                        topic -> topic.getValue().stream().anyMatch(partition -> contains(topic.getKey(), partition)));
     }
 
     OwnedPartitions filter(BiPredicate<Uuid, Integer> condition) {

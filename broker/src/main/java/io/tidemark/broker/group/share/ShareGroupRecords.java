@@ -52,10 +52,12 @@ final class ShareGroupRecords implements TargetUpdate.Records {
     @Override
     public CoordinatorRecord targetOf(String groupId, String memberId, Assignment assignment) {
         ShareGroupTargetAssignmentMemberValue value = new ShareGroupTargetAssignmentMemberValue();
-        assignment.partitions().forEach((topicId, partitions) -> value.topicPartitions()
-                .add(new ShareGroupTargetAssignmentMemberValue.TopicPartition()
-                        .setTopicId(topicId)
-                        .setPartitions(new ArrayList<>(partitions))));
+        assignment
+                .partitions()
+                .forEach((topicId, partitions) -> value.topicPartitions()
+                        .add(new ShareGroupTargetAssignmentMemberValue.TopicPartition()
+                                .setTopicId(topicId)
+                                .setPartitions(new ArrayList<>(partitions))));
         return record(
                 new ShareGroupTargetAssignmentMemberKey().setGroupId(groupId).setMemberId(memberId), value);
     }
@@ -74,10 +76,12 @@ final class ShareGroupRecords implements TargetUpdate.Records {
                 .setMemberEpoch(member.epoch())
                 .setPreviousMemberEpoch(member.previousEpoch())
                 .setState(MemberState.STABLE.code());
-        member.assigned().partitions().forEach((topicId, partitions) -> value.assignedPartitions()
-                .add(new ShareGroupCurrentMemberAssignmentValue.TopicPartitions()
-                        .setTopicId(topicId)
-                        .setPartitions(new ArrayList<>(partitions))));
+        member.assigned()
+                .partitions()
+                .forEach((topicId, partitions) -> value.assignedPartitions()
+                        .add(new ShareGroupCurrentMemberAssignmentValue.TopicPartitions()
+                                .setTopicId(topicId)
+                                .setPartitions(new ArrayList<>(partitions))));
         return record(
                 new ShareGroupCurrentMemberAssignmentKey().setGroupId(groupId).setMemberId(member.id()), value);
     }

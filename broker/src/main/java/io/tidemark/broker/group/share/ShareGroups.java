@@ -104,11 +104,12 @@ public final class ShareGroups {
 
     private static ShareGroupHeartbeatResponse.Assignment assignment(Assignment assigned) {
         ShareGroupHeartbeatResponse.Assignment assignment = new ShareGroupHeartbeatResponse.Assignment();
-        assigned.partitions().forEach((topicId, partitions) -> assignment
-                .topicPartitions()
-                .add(new ShareGroupHeartbeatResponse.TopicPartitions()
-                        .setTopicId(topicId)
-                        .setPartitions(new ArrayList<>(partitions))));
+        assigned.partitions()
+                .forEach((topicId, partitions) -> assignment
+                        .topicPartitions()
+                        .add(new ShareGroupHeartbeatResponse.TopicPartitions()
+                                .setTopicId(topicId)
+                                .setPartitions(new ArrayList<>(partitions))));
         return assignment;
     }
 

@@ -47,9 +47,10 @@ final class HeartbeatResponses {
     }
 
     private static List<TaskIds> lists(Collection<TaskId> tasks) {
-        return TaskLists.write(tasks, (subtopologyId, partitions) -> new TaskIds()
-                .setSubtopologyId(subtopologyId)
-                .setPartitions(partitions));
+        return TaskLists.write(
+                tasks,
+                (subtopologyId, partitions) ->
+                        new TaskIds().setSubtopologyId(subtopologyId).setPartitions(partitions));
     }
 
     /** Returns everything that a user has to know or to mend. An empty list says that all is well. */

@@ -85,7 +85,8 @@ final class MemberRecords {
 
     private static List<StreamsGroupTargetAssignmentMemberValue.TaskIds> targets(Collection<TaskId> tasks) {
         return TaskLists.write(
-                tasks, (subtopologyId, partitions) -> new StreamsGroupTargetAssignmentMemberValue.TaskIds()
+                tasks,
+                (subtopologyId, partitions) -> new StreamsGroupTargetAssignmentMemberValue.TaskIds()
                         .setSubtopologyId(subtopologyId)
                         .setPartitions(partitions));
     }
@@ -124,7 +125,8 @@ final class MemberRecords {
 
     private static List<StreamsGroupCurrentMemberAssignmentValue.TaskIds> lists(Collection<TaskId> tasks) {
         return TaskLists.write(
-                tasks, (subtopologyId, partitions) -> new StreamsGroupCurrentMemberAssignmentValue.TaskIds()
+                tasks,
+                (subtopologyId, partitions) -> new StreamsGroupCurrentMemberAssignmentValue.TaskIds()
                         .setSubtopologyId(subtopologyId)
                         .setPartitions(partitions));
     }

@@ -19,8 +19,9 @@ final class RequestRules {
 
     private static final List<Rule<StreamsGroupHeartbeatRequest>> FIELDS = List.of(
             invalid("GroupId is empty", request -> request.groupId().isBlank()),
-            invalid("MemberId is empty; the client has to create an id", request -> request.memberId()
-                    .isBlank()),
+            invalid(
+                    "MemberId is empty; the client has to create an id",
+                    request -> request.memberId().isBlank()),
             invalid("InstanceId is empty; expected null or an id", request -> isBlank(request.instanceId())),
             invalid("RackId is empty; expected null or a rack", request -> isBlank(request.rackId())),
             invalid(

@@ -126,8 +126,9 @@ final class StreamsViews {
     }
 
     private static List<TaskIds> lists(Collection<TaskId> tasks) {
-        return TaskLists.write(tasks, (subtopologyId, partitions) -> new TaskIds()
-                .setSubtopologyId(subtopologyId)
-                .setPartitions(partitions));
+        return TaskLists.write(
+                tasks,
+                (subtopologyId, partitions) ->
+                        new TaskIds().setSubtopologyId(subtopologyId).setPartitions(partitions));
     }
 }

@@ -111,8 +111,9 @@ public final class RemoteSegments {
                 .setId(partition.topicId())
                 .setName(partition.topic())
                 .setPartition(partition.partition());
-        segment.epochStarts().forEach((epoch, offset) -> record.segmentLeaderEpochs()
-                .add(new SegmentLeaderEpochEntry().setLeaderEpoch(epoch).setOffset(offset)));
+        segment.epochStarts()
+                .forEach((epoch, offset) -> record.segmentLeaderEpochs()
+                        .add(new SegmentLeaderEpochEntry().setLeaderEpoch(epoch).setOffset(offset)));
         return record.setStartOffset(segment.startOffset())
                 .setEndOffset(segment.endOffset() - 1)
                 .setMaxTimestampMs(segment.maxTimestampMs())

@@ -27,11 +27,12 @@ public final class VoterRecords {
                     .setKRaftVersionFeature(new VotersRecord.KRaftVersionFeature()
                             .setMinSupportedVersion(voter.minKraftVersion())
                             .setMaxSupportedVersion(voter.maxKraftVersion()));
-            voter.endpoints().forEach(endpoint -> written.endpoints()
-                    .add(new VotersRecord.Endpoint()
-                            .setName(endpoint.listener())
-                            .setHost(endpoint.host())
-                            .setPort(endpoint.port())));
+            voter.endpoints()
+                    .forEach(endpoint -> written.endpoints()
+                            .add(new VotersRecord.Endpoint()
+                                    .setName(endpoint.listener())
+                                    .setHost(endpoint.host())
+                                    .setPort(endpoint.port())));
             record.voters().add(written);
         }
         MessageWriter writer = new MessageWriter();

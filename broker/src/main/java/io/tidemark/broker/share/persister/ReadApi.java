@@ -60,13 +60,14 @@ public final class ReadApi
             ShareState state = each.answer().state();
             if (state != null) {
                 partition.setStateEpoch(state.stateEpoch()).setStartOffset(state.startOffset());
-                state.batches().forEach(batch -> partition
-                        .stateBatches()
-                        .add(new ReadShareGroupStateResponse.StateBatch()
-                                .setFirstOffset(batch.firstOffset())
-                                .setLastOffset(batch.lastOffset())
-                                .setDeliveryState(batch.deliveryState())
-                                .setDeliveryCount(batch.deliveryCount())));
+                state.batches()
+                        .forEach(batch -> partition
+                                .stateBatches()
+                                .add(new ReadShareGroupStateResponse.StateBatch()
+                                        .setFirstOffset(batch.firstOffset())
+                                        .setLastOffset(batch.lastOffset())
+                                        .setDeliveryState(batch.deliveryState())
+                                        .setDeliveryCount(batch.deliveryCount())));
             }
             ReadStateResult topic = StateApi.entry(
                     response.results(),

@@ -58,8 +58,9 @@ class StreamsTopicCreationTest {
     void letsTheControllerCreateMissingTopics() {
         assertThat(heartbeat(true)).isEqualTo("missing");
 
-        assertThat(toController).singleElement().satisfies(request -> assertThat(request.topics())
-                .containsExactly(CHANGELOG));
+        assertThat(toController)
+                .singleElement()
+                .satisfies(request -> assertThat(request.topics()).containsExactly(CHANGELOG));
     }
 
     @Test

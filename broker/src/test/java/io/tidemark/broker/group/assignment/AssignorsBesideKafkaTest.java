@@ -139,12 +139,11 @@ class AssignorsBesideKafkaTest {
     }
 
     private static SortedMap<String, Assignment> kafkas(String name, AssignorInput input) {
-        var assignor =
-                switch (name) {
-                    case UniformAssignor.NAME -> new org.apache.kafka.coordinator.group.assignor.UniformAssignor();
-                    case "simple" -> new org.apache.kafka.coordinator.group.assignor.SimpleAssignor();
-                    default -> new org.apache.kafka.coordinator.group.assignor.RangeAssignor();
-                };
+        var assignor = switch (name) {
+            case UniformAssignor.NAME -> new org.apache.kafka.coordinator.group.assignor.UniformAssignor();
+            case "simple" -> new org.apache.kafka.coordinator.group.assignor.SimpleAssignor();
+            default -> new org.apache.kafka.coordinator.group.assignor.RangeAssignor();
+        };
         SortedMap<String, Assignment> result = new TreeMap<>();
         assignor.assign(new KafkaSpec(input), new KafkaTopics(input)).members().forEach((memberId, assignment) -> {
             SortedMap<Uuid, Collection<Integer>> partitions = new TreeMap<>();
@@ -195,8 +194,10 @@ class AssignorsBesideKafkaTest {
 
         AssignorInput input() {
             SortedMap<Uuid, Integer> subscribed = new TreeMap<>(topics);
-            subscribed.keySet().removeIf(topic -> members.values().stream()
-                    .noneMatch(member -> member.topicIds().contains(topic)));
+            subscribed
+                    .keySet()
+                    .removeIf(topic -> members.values().stream()
+                            .noneMatch(member -> member.topicIds().contains(topic)));
             return new AssignorInput(members, subscribed, isUniform, MetadataImage.EMPTY);
         }
 

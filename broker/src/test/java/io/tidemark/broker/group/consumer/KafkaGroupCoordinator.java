@@ -145,13 +145,14 @@ public final class KafkaGroupCoordinator {
         try {
             var result = apply(shard.shareGroupHeartbeat(new Context(version), data));
             answer = result.getKey();
-            result.getValue().ifPresent(parameters -> parameters
-                    .groupTopicPartitionData()
-                    .topicsData()
-                    .forEach(topic -> topic.partitions()
-                            .forEach(partition -> states.add(KafkaIds.ofKafka(topic.topicId()) + "-"
-                                    + partition.partition() + " from " + partition.startOffset() + " in "
-                                    + partition.stateEpoch()))));
+            result.getValue()
+                    .ifPresent(parameters -> parameters
+                            .groupTopicPartitionData()
+                            .topicsData()
+                            .forEach(topic -> topic.partitions()
+                                    .forEach(partition -> states.add(KafkaIds.ofKafka(topic.topicId()) + "-"
+                                            + partition.partition() + " from " + partition.startOffset() + " in "
+                                            + partition.stateEpoch()))));
         } catch (RuntimeException e) {
             answer = new ShareGroupHeartbeatResponseData()
                     .setErrorCode(Errors.forException(e).code());

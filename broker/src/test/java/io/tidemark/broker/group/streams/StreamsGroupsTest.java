@@ -110,8 +110,9 @@ class StreamsGroupsTest {
         StreamsHeartbeat joined =
                 send(request("a", 0).setRebalanceTimeoutMs(10_000).setTopology(Topologies.count()));
 
-        assertThat(joined.missingTopics()).singleElement().satisfies(topic -> assertThat(topic.name())
-                .isEqualTo("app-counts-changelog"));
+        assertThat(joined.missingTopics())
+                .singleElement()
+                .satisfies(topic -> assertThat(topic.name()).isEqualTo("app-counts-changelog"));
         assertThat(joined.response().status())
                 .extracting(Status::statusCode)
                 .containsExactly(GroupStatus.MISSING_INTERNAL_TOPICS.code());
@@ -305,9 +306,10 @@ class StreamsGroupsTest {
         heartbeat("b", 3);
         commit("a", 3, 0);
         DescribedGroup before = driver.coordinator.describeStreamsGroup(GROUP);
-        assertThat(before.members()).as("members with standby tasks").allSatisfy(member -> assertThat(
-                        member.assignment().standbyTasks())
-                .isNotEmpty());
+        assertThat(before.members())
+                .as("members with standby tasks")
+                .allSatisfy(
+                        member -> assertThat(member.assignment().standbyTasks()).isNotEmpty());
 
         driver.failOver();
         driver.coordinator.onMetadata(new MetadataDelta(image), image);

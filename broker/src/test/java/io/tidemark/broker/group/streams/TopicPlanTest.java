@@ -91,8 +91,9 @@ class TopicPlanTest {
                 new StreamsGroupHeartbeatRequest.Topology().setSubtopologies(List.of(loop));
 
         assertThatThrownBy(() -> plan(topology, Map.of()))
-                .isInstanceOfSatisfying(Rejection.class, rejection -> assertThat(rejection.error())
-                        .isEqualTo(ErrorCode.STREAMS_INVALID_TOPOLOGY));
+                .isInstanceOfSatisfying(
+                        Rejection.class,
+                        rejection -> assertThat(rejection.error()).isEqualTo(ErrorCode.STREAMS_INVALID_TOPOLOGY));
     }
 
     private static TopicPlan plan(StreamsGroupHeartbeatRequest.Topology topology, Map<String, Integer> partitions) {

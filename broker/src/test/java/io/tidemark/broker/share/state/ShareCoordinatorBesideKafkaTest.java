@@ -170,8 +170,9 @@ class ShareCoordinatorBesideKafkaTest {
         initialize(key, 1, 5);
         write(key, new ShareStateWrite(1, 0, 5, 1, List.of(new StateBatch(6, 9, (byte) 2, (short) 1))));
 
-        assertThat(ours.summary(key).state()).satisfies(state -> assertThat(state.batches())
-                .containsExactly(new StateBatch(6, 9, (byte) 2, (short) 1)));
+        assertThat(ours.summary(key).state())
+                .satisfies(state ->
+                        assertThat(state.batches()).containsExactly(new StateBatch(6, 9, (byte) 2, (short) 1)));
         assertThat(ours.redundantBeforeOffset()).as("offset of the snapshot").isZero();
     }
 }

@@ -61,8 +61,10 @@ public final class Stage implements SimulatedNode.Listener {
     }
 
     public PartitionModel create(String topic, List<Integer> replicas, Map<String, String> configs) {
-        await("the brokers are ready", () -> cluster.brokers().stream()
-                .allMatch(broker -> oracle.decided().cluster().isActive(broker.id())));
+        await(
+                "the brokers are ready",
+                () -> cluster.brokers().stream()
+                        .allMatch(broker -> oracle.decided().cluster().isActive(broker.id())));
         admin.create(topic, replicas, configs);
         await(topic + " exists", () -> oracle.decided().topics().topic(topic) != null);
         return oracle.existingPartitions().stream()
@@ -89,8 +91,9 @@ public final class Stage implements SimulatedNode.Listener {
     }
 
     public void awaitIsr(PartitionModel partition, Integer... members) {
-        await(partition + " has the ISR " + List.of(members), () -> Set.copyOf(partition.decided.isr())
-                .equals(Set.of(members)));
+        await(
+                partition + " has the ISR " + List.of(members),
+                () -> Set.copyOf(partition.decided.isr()).equals(Set.of(members)));
     }
 
     /** Shuts a broker down cleanly, and starts it again. */

@@ -136,29 +136,34 @@ final class ShareReader {
             return;
         }
         Map<TopicPartition, Integer> epochsNow = leaderEpochs(member.owned);
-        response.responses().forEach(topic -> topic.partitions().forEach(data -> {
-            String name = member.nameOf(topic.topicId());
-            TopicPartition partition = new TopicPartition(name == null ? "" : name, data.partitionIndex());
-            HeldRecords acknowledged = done.get(partition);
-            if (acknowledged != null && data.acknowledgeErrorCode() == 0) {
-                acknowledged.onAcknowledged(member);
-            }
-            if (data.errorCode() != 0) {
-                member.onPartitionError(broker, partition, ErrorCode.forCode(data.errorCode()));
-            }
-            Integer epoch = asked.leaderEpochs.get(partition);
-            boolean isSameEpoch = epoch != null && epoch.equals(epochsNow.get(partition));
-            for (ShareFetchResponse.AcquiredRecords range : data.acquiredRecords()) {
-                take(
-                        partition,
-                        range,
-                        new SharePartitionModel.Delivery(
-                                member.memberId, isSameEpoch ? epoch : null, epoch, asked.atUs, range.deliveryCount()));
-            }
-            if (!data.acquiredRecords().isEmpty()) {
-                member.onRecords(partition, data);
-            }
-        }));
+        response.responses()
+                .forEach(topic -> topic.partitions().forEach(data -> {
+                    String name = member.nameOf(topic.topicId());
+                    TopicPartition partition = new TopicPartition(name == null ? "" : name, data.partitionIndex());
+                    HeldRecords acknowledged = done.get(partition);
+                    if (acknowledged != null && data.acknowledgeErrorCode() == 0) {
+                        acknowledged.onAcknowledged(member);
+                    }
+                    if (data.errorCode() != 0) {
+                        member.onPartitionError(broker, partition, ErrorCode.forCode(data.errorCode()));
+                    }
+                    Integer epoch = asked.leaderEpochs.get(partition);
+                    boolean isSameEpoch = epoch != null && epoch.equals(epochsNow.get(partition));
+                    for (ShareFetchResponse.AcquiredRecords range : data.acquiredRecords()) {
+                        take(
+                                partition,
+                                range,
+                                new SharePartitionModel.Delivery(
+                                        member.memberId,
+                                        isSameEpoch ? epoch : null,
+                                        epoch,
+                                        asked.atUs,
+                                        range.deliveryCount()));
+                    }
+                    if (!data.acquiredRecords().isEmpty()) {
+                        member.onRecords(partition, data);
+                    }
+                }));
         member.laterInThisLife(random.nextLong(1, 100), this::read);
     }
 
@@ -184,8 +189,8 @@ final class ShareReader {
                         .setTopicId(member.idOf(partition))
                         .setPartitions(new ArrayList<>(List.of(new ShareAcknowledgeRequest.AcknowledgePartition()
                                 .setPartitionIndex(partition.partition())
-                                .setAcknowledgementBatches(new ArrayList<>(List.of(
-                                        new ShareAcknowledgeRequest.AcknowledgementBatch()
+                                .setAcknowledgementBatches(
+                                        new ArrayList<>(List.of(new ShareAcknowledgeRequest.AcknowledgementBatch()
                                                 .setFirstOffset(records.firstOffset())
                                                 .setLastOffset(records.lastOffset())
                                                 .setAcknowledgeTypes(records.types())))))))));
@@ -204,13 +209,15 @@ final class ShareReader {
         if (isRefused(ErrorCode.forCode(response.errorCode()), "ShareAcknowledge")) {
             return;
         }
-        response.responses().forEach(topic -> topic.partitions().forEach(data -> {
-            String name = member.nameOf(topic.topicId());
-            HeldRecords acknowledged = name == null ? null : done.get(new TopicPartition(name, data.partitionIndex()));
-            if (acknowledged != null && data.errorCode() == 0) {
-                acknowledged.onAcknowledged(member);
-            }
-        }));
+        response.responses()
+                .forEach(topic -> topic.partitions().forEach(data -> {
+                    String name = member.nameOf(topic.topicId());
+                    HeldRecords acknowledged =
+                            name == null ? null : done.get(new TopicPartition(name, data.partitionIndex()));
+                    if (acknowledged != null && data.errorCode() == 0) {
+                        acknowledged.onAcknowledged(member);
+                    }
+                }));
         member.laterInThisLife(random.nextLong(1, 50), this::read);
     }
 

@@ -514,9 +514,10 @@ final class TransactionOracle implements ClusterOracle.BrokerCheck, ReadCommitte
         Map<Integer, Map<String, Integer>> counts = new HashMap<>();
         logs.forEach((partition, log) -> {
             if (partition.topic().equals(topic)) {
-                log.committed().values().forEach(value -> counts.computeIfAbsent(
-                                partition.partition(), number -> new HashMap<>())
-                        .merge(value, 1, Integer::sum));
+                log.committed()
+                        .values()
+                        .forEach(value -> counts.computeIfAbsent(partition.partition(), number -> new HashMap<>())
+                                .merge(value, 1, Integer::sum));
             }
         });
         for (SimulatedTransaction attempt : attempts.values()) {

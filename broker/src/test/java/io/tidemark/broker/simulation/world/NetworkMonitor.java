@@ -125,18 +125,20 @@ public final class NetworkMonitor {
             return;
         }
         Map<String, Integer> asked = new HashMap<>();
-        request.topics().forEach(topic -> topic.partitions()
-                .forEach(partition ->
-                        asked.put(key(topic.topicId(), partition.partitionIndex()), partition.partitionEpoch())));
-        response.topics().forEach(topic -> topic.partitions().forEach(partition -> {
-            Integer before = asked.get(key(topic.topicId(), partition.partitionIndex()));
-            if (partition.errorCode() == 0 && before != null && partition.partitionEpoch() > before + 1) {
-                throw new InvariantViolation(
-                        "[INV-16] An ISR change of partition " + partition.partitionIndex() + " of "
+        request.topics()
+                .forEach(topic -> topic.partitions()
+                        .forEach(partition -> asked.put(
+                                key(topic.topicId(), partition.partitionIndex()), partition.partitionEpoch())));
+        response.topics()
+                .forEach(topic -> topic.partitions().forEach(partition -> {
+                    Integer before = asked.get(key(topic.topicId(), partition.partitionIndex()));
+                    if (partition.errorCode() == 0 && before != null && partition.partitionEpoch() > before + 1) {
+                        throw new InvariantViolation("[INV-16] An ISR change of partition " + partition.partitionIndex()
+                                + " of "
                                 + topic.topicId() + " that was requested for partition epoch " + before
                                 + " was accepted, but the partition is now at epoch " + partition.partitionEpoch());
-            }
-        }));
+                    }
+                }));
     }
 
     private static String key(Uuid topicId, int partition) {

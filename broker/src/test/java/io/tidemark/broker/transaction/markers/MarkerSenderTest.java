@@ -119,10 +119,11 @@ class MarkerSenderTest {
             var result = new WriteTxnMarkersResponse.WritableTxnMarkerResult().setProducerId(marker.producerId());
             for (WriteTxnMarkersRequest.WritableTxnMarkerTopic topic : marker.topics()) {
                 var ofTopic = new WriteTxnMarkersResponse.WritableTxnMarkerTopicResult().setName(topic.name());
-                topic.partitionIndexes().forEach(index -> ofTopic.partitions()
-                        .add(new WriteTxnMarkersResponse.WritableTxnMarkerPartitionResult()
-                                .setPartitionIndex(index)
-                                .setErrorCode(error.code())));
+                topic.partitionIndexes()
+                        .forEach(index -> ofTopic.partitions()
+                                .add(new WriteTxnMarkersResponse.WritableTxnMarkerPartitionResult()
+                                        .setPartitionIndex(index)
+                                        .setErrorCode(error.code())));
                 result.topics().add(ofTopic);
             }
             response.markers().add(result);

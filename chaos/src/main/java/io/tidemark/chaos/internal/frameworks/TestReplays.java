@@ -18,10 +18,12 @@ public final class TestReplays implements AutoCloseable {
 
     /** Begins to record. It fails for nothing but an error of the JVM: the reason why a test is not replayed comes later. */
     public TestRecording record(ReplayRequest test) {
-        return run.record(test, () -> ServiceLoader.load(Framework.class).stream()
-                .flatMap(framework -> framework.get().applicationOf(test.instance()).stream())
-                .findFirst()
-                .map(ReplayedTestApplication::new));
+        return run.record(
+                test,
+                () -> ServiceLoader.load(Framework.class).stream()
+                        .flatMap(framework -> framework.get().applicationOf(test.instance()).stream())
+                        .findFirst()
+                        .map(ReplayedTestApplication::new));
     }
 
     /** Adds a sentence about tests that cannot be recorded to the files of the report. */

@@ -23,11 +23,13 @@ public record GroupProgress(String group, String topic, long done, long lag, lon
         List<GroupProgress> all = new ArrayList<>();
         for (String group : cluster.groupIds()) {
             if (groups.test(group)) {
-                cluster.group(group).snapshotIfPresent().ifPresent(state -> state.committed().keySet().stream()
-                        .map(partition -> partition.substring(0, partition.lastIndexOf('-')))
-                        .distinct()
-                        .filter(cluster.topics()::contains)
-                        .forEach(topic -> all.add(of(cluster, group, topic, state.committed()))));
+                cluster.group(group)
+                        .snapshotIfPresent()
+                        .ifPresent(state -> state.committed().keySet().stream()
+                                .map(partition -> partition.substring(0, partition.lastIndexOf('-')))
+                                .distinct()
+                                .filter(cluster.topics()::contains)
+                                .forEach(topic -> all.add(of(cluster, group, topic, state.committed()))));
             }
         }
         return all;

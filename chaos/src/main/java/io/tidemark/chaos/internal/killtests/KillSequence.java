@@ -137,8 +137,8 @@ public final class KillSequence implements Iterator<TestRun> {
                     .filter(result -> result.label().kind() == kind)
                     .toList();
             if (!results.isEmpty() && results.stream().noneMatch(TrialResult::wasInjected)) {
-                reasons.add(
-                        kind.name() + " was never injected. " + results.getFirst().story());
+                reasons.add(kind.name() + " was never injected. "
+                        + results.getFirst().story());
             }
         }
         return reasons;

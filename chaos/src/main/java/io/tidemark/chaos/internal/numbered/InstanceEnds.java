@@ -94,8 +94,13 @@ final class InstanceEnds implements AutoCloseable {
         this.instances = instances;
         this.output = output;
         this.errors = new LastErrors(instances);
-        this.signs = new EndSigns(test, traffic, instances, errors, this::isInScript, () -> output.printedException()
-                .isPresent());
+        this.signs = new EndSigns(
+                test,
+                traffic,
+                instances,
+                errors,
+                this::isInScript,
+                () -> output.printedException().isPresent());
         this.faultLog = ClusterInternals.running(test.cluster()).faultLog();
         instances.whenEnded(started -> note(started, true));
     }
@@ -220,9 +225,11 @@ final class InstanceEnds implements AutoCloseable {
 
     /** An instance without a known error may only be slow to start in a virtual thread. */
     private void awaitClarity(Time time) {
-        time.until(test.patience(), () -> instances.running().stream()
-                .noneMatch(
-                        started -> hasNeverBegun(started) && errors.of(started).isEmpty()));
+        time.until(
+                test.patience(),
+                () -> instances.running().stream()
+                        .noneMatch(started ->
+                                hasNeverBegun(started) && errors.of(started).isEmpty()));
     }
 
     /** One that uses a service may be a standby, which waits for a lock there. */

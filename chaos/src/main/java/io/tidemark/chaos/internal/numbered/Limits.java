@@ -48,14 +48,16 @@ record Limits(LiveApplication live, RunState run) {
                     "they survive a kill, because the application runs in the JVM of the"
                             + " test. To kill a real process, use Pipeline.process(...)");
         }
-        live.input.source().ifPresent(source -> source.failedAfterWrite().forEach((number, step) -> {
-            if (described.size() == 1 && !described.getFirst().numbers().contains(number)) {
-                coverage.unknown("the call for [" + number + "] failed after its " + step.shortName()
-                        + " had taken effect, and it has no output."
-                        + " If every stored row must have an output, pass the rows to"
-                        + " toSink(...), so that the test checks both");
-            }
-        }));
+        live.input
+                .source()
+                .ifPresent(source -> source.failedAfterWrite().forEach((number, step) -> {
+                    if (described.size() == 1 && !described.getFirst().numbers().contains(number)) {
+                        coverage.unknown("the call for [" + number + "] failed after its " + step.shortName()
+                                + " had taken effect, and it has no output."
+                                + " If every stored row must have an output, pass the rows to"
+                                + " toSink(...), so that the test checks both");
+                    }
+                }));
         List<String> left = live.instances.leftThreads().stream()
                 .map(Thread::getName)
                 .distinct()

@@ -104,8 +104,9 @@ final class LiveApplication implements ApplicationUnderTest {
 
     @Override
     public boolean isDelivered() {
-        return input.source().map(SourceCalls::isIdle).orElseGet(() -> traffic.journal()
-                .hasDelivered(input.endOffsets()));
+        return input.source()
+                .map(SourceCalls::isIdle)
+                .orElseGet(() -> traffic.journal().hasDelivered(input.endOffsets()));
     }
 
     @Override

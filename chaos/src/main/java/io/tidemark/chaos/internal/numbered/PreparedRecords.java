@@ -21,8 +21,11 @@ final class PreparedRecords {
 
     /** Notes what the topics have before the inputs from this number on are sent. */
     void beforeInput(long number, List<Place> topics) {
-        sizes.put(number, topics.stream().collect(Collectors.toMap(Place::name, topic -> topic.effects()
-                .size())));
+        sizes.put(
+                number,
+                topics.stream()
+                        .collect(Collectors.toMap(
+                                Place::name, topic -> topic.effects().size())));
     }
 
     /**

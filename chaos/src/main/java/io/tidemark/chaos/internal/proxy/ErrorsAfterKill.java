@@ -105,11 +105,12 @@ final class ErrorsAfterKill {
      * producer that wait for one would not end.
      */
     private static ApiMessage coordinator(FindCoordinatorResponse found, MetadataResponseBroker broker) {
-        found.coordinators().forEach(coordinator -> coordinator
-                .setErrorCode(ErrorCode.NONE.code())
-                .setNodeId(broker.nodeId())
-                .setHost(broker.host())
-                .setPort(broker.port()));
+        found.coordinators()
+                .forEach(coordinator -> coordinator
+                        .setErrorCode(ErrorCode.NONE.code())
+                        .setNodeId(broker.nodeId())
+                        .setHost(broker.host())
+                        .setPort(broker.port()));
         return found.coordinators().isEmpty()
                 ? found.setErrorCode(ErrorCode.NONE.code())
                         .setNodeId(broker.nodeId())

@@ -25,33 +25,39 @@ final class GatewayAddresses {
     /** Replaces all addresses in an answer. Returns true if there was one. */
     static boolean replace(ApiMessage answer, Ports ports) {
         if (answer instanceof MetadataResponse metadata) {
-            metadata.brokers().forEach(broker -> broker.setPort(ports.portTo(broker.host(), broker.port()))
-                    .setHost(Gateway.HOST));
+            metadata.brokers()
+                    .forEach(broker -> broker.setPort(ports.portTo(broker.host(), broker.port()))
+                            .setHost(Gateway.HOST));
             return !metadata.brokers().isEmpty();
         }
         if (answer instanceof DescribeClusterResponse cluster) {
-            cluster.brokers().forEach(broker -> broker.setPort(ports.portTo(broker.host(), broker.port()))
-                    .setHost(Gateway.HOST));
+            cluster.brokers()
+                    .forEach(broker -> broker.setPort(ports.portTo(broker.host(), broker.port()))
+                            .setHost(Gateway.HOST));
             return !cluster.brokers().isEmpty();
         }
         if (answer instanceof ProduceResponse produced) {
-            produced.nodeEndpoints().forEach(node -> node.setPort(ports.portTo(node.host(), node.port()))
-                    .setHost(Gateway.HOST));
+            produced.nodeEndpoints()
+                    .forEach(node ->
+                            node.setPort(ports.portTo(node.host(), node.port())).setHost(Gateway.HOST));
             return !produced.nodeEndpoints().isEmpty();
         }
         if (answer instanceof FetchResponse fetched) {
-            fetched.nodeEndpoints().forEach(node -> node.setPort(ports.portTo(node.host(), node.port()))
-                    .setHost(Gateway.HOST));
+            fetched.nodeEndpoints()
+                    .forEach(node ->
+                            node.setPort(ports.portTo(node.host(), node.port())).setHost(Gateway.HOST));
             return !fetched.nodeEndpoints().isEmpty();
         }
         if (answer instanceof ShareFetchResponse shared) {
-            shared.nodeEndpoints().forEach(node -> node.setPort(ports.portTo(node.host(), node.port()))
-                    .setHost(Gateway.HOST));
+            shared.nodeEndpoints()
+                    .forEach(node ->
+                            node.setPort(ports.portTo(node.host(), node.port())).setHost(Gateway.HOST));
             return !shared.nodeEndpoints().isEmpty();
         }
         if (answer instanceof ShareAcknowledgeResponse shared) {
-            shared.nodeEndpoints().forEach(node -> node.setPort(ports.portTo(node.host(), node.port()))
-                    .setHost(Gateway.HOST));
+            shared.nodeEndpoints()
+                    .forEach(node ->
+                            node.setPort(ports.portTo(node.host(), node.port())).setHost(Gateway.HOST));
             return !shared.nodeEndpoints().isEmpty();
         }
         return answer instanceof FindCoordinatorResponse found && replace(found, ports);

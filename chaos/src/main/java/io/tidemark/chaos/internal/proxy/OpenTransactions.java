@@ -65,7 +65,8 @@ public final class OpenTransactions {
     /** Records that a transaction has ended without a new epoch. An instance that has resumed it owns its producer now. */
     void onEnd(Gateway gateway, String clientId, String transactionalId) {
         owners.computeIfPresent(
-                transactionalId, (_, before) -> new Owner(gateway, clientId, before.producerId(), before.producerEpoch()));
+                transactionalId,
+                (_, before) -> new Owner(gateway, clientId, before.producerId(), before.producerEpoch()));
     }
 
     void timeOut(Gateway killed, SessionCleanup cleanup) {
@@ -75,7 +76,10 @@ public final class OpenTransactions {
     /** Aborts what these instances have left open when they were killed, because nobody will resume it. */
     public CompletableFuture<Void> abandon(IntPredicate instances) {
         SessionCleanup cleanup = gateways.newCleanup();
-        abort((_, owner) -> owner.gateway().isCut() && instances.test(owner.gateway().instance()), cleanup);
+        abort(
+                (_, owner) -> owner.gateway().isCut()
+                        && instances.test(owner.gateway().instance()),
+                cleanup);
         return cleanup.answered();
     }
 

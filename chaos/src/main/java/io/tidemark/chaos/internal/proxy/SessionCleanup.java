@@ -74,32 +74,31 @@ final class SessionCleanup {
     /** Removes a member from its group. */
     void leave(Member member) {
         ApiKey api = member.leavesBy();
-        Ending ending =
-                switch (api) {
-                    case SHARE_GROUP_HEARTBEAT ->
-                        new Ending(
-                                api,
-                                SHARE_HEARTBEAT_VERSION,
-                                new ShareGroupHeartbeatRequest()
-                                        .setGroupId(member.group())
-                                        .setMemberId(member.id())
-                                        .setMemberEpoch(LEAVING_EPOCH));
-                    case STREAMS_GROUP_HEARTBEAT ->
-                        new Ending(
-                                api,
-                                STREAMS_HEARTBEAT_VERSION,
-                                new StreamsGroupHeartbeatRequest()
-                                        .setGroupId(member.group())
-                                        .setMemberId(member.id())
-                                        .setMemberEpoch(LEAVING_EPOCH));
-                    default ->
-                        new Ending(
-                                api,
-                                LEAVE_GROUP_VERSION,
-                                new LeaveGroupRequest()
-                                        .setGroupId(member.group())
-                                        .setMembers(List.of(new MemberIdentity().setMemberId(member.id()))));
-                };
+        Ending ending = switch (api) {
+            case SHARE_GROUP_HEARTBEAT ->
+                new Ending(
+                        api,
+                        SHARE_HEARTBEAT_VERSION,
+                        new ShareGroupHeartbeatRequest()
+                                .setGroupId(member.group())
+                                .setMemberId(member.id())
+                                .setMemberEpoch(LEAVING_EPOCH));
+            case STREAMS_GROUP_HEARTBEAT ->
+                new Ending(
+                        api,
+                        STREAMS_HEARTBEAT_VERSION,
+                        new StreamsGroupHeartbeatRequest()
+                                .setGroupId(member.group())
+                                .setMemberId(member.id())
+                                .setMemberEpoch(LEAVING_EPOCH));
+            default ->
+                new Ending(
+                        api,
+                        LEAVE_GROUP_VERSION,
+                        new LeaveGroupRequest()
+                                .setGroupId(member.group())
+                                .setMembers(List.of(new MemberIdentity().setMemberId(member.id()))));
+        };
         ending.ask();
     }
 

@@ -93,9 +93,11 @@ record Authorship(Set<Sent> repeated, Set<Sent> mistaken, List<Written> unknown,
             return paired;
         }
         Map<List<Object>, Deque<Sent>> alike = new HashMap<>();
-        own.stream().filter(sent -> !sent.isOfFixture()).forEach(sent -> alike.computeIfAbsent(
-                        List.of(sent.topic(), look.apply(sent.record())), first -> new ArrayDeque<>())
-                .add(sent));
+        own.stream()
+                .filter(sent -> !sent.isOfFixture())
+                .forEach(sent -> alike.computeIfAbsent(
+                                List.of(sent.topic(), look.apply(sent.record())), first -> new ArrayDeque<>())
+                        .add(sent));
         for (Iterator<Written> each = written.iterator(); each.hasNext(); ) {
             Written one = each.next();
             Deque<Sent> partners = alike.get(List.of(one.partition().topic(), look.apply(one.record())));

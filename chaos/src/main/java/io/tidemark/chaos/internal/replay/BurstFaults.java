@@ -132,8 +132,9 @@ public final class BurstFaults {
             names().steps()
                     .forEach(step -> usualRequests.put(step, last.journal().requestsOf(step)));
             shared.onSteps(shapeOf(profiles), timerSteps);
-            Stream.of(FaultKind.values()).filter(kinds::isChosen).forEach(kind -> shared.testWith(kind)
-                    .ifPresent(test -> ofOthers.put(kind, test)));
+            Stream.of(FaultKind.values())
+                    .filter(kinds::isChosen)
+                    .forEach(kind -> shared.testWith(kind).ifPresent(test -> ofOthers.put(kind, test)));
         }
         Optional<Trial> next = choose();
         next.ifPresent(one -> chosen.put(one.name(), one));
@@ -388,8 +389,10 @@ public final class BurstFaults {
             run.traffic.healAll();
             return;
         }
-        result = run.instances.disturb(hit.instance(), () -> Objects.requireNonNull(injector)
-                .end(begun, hit, begun.step().isOutput()));
+        result = run.instances.disturb(
+                hit.instance(),
+                () -> Objects.requireNonNull(injector)
+                        .end(begun, hit, begun.step().isOutput()));
         if (EqualFaults.showsTransaction(begun, cycleOf(begun)) && areStoresUnchanged.getAsBoolean()) {
             equalFaults.onRolledBack(begun.step(), cycleOf(begun));
         }

@@ -48,9 +48,11 @@ final class BurstResults {
         trials.all()
                 .forEach(one -> shortNames.put(one.trial().name(), one.trial().shortName()));
         Map<Finding, String> cures = new HashMap<>();
-        guarantees.findings().values().stream().flatMap(List::stream).forEach(finding -> trials.named(finding.trial())
-                .flatMap(trial -> ReplayCure.of(finding.difference(), trial))
-                .ifPresent(cure -> cures.put(finding, cure.text())));
+        guarantees.findings().values().stream()
+                .flatMap(List::stream)
+                .forEach(finding -> trials.named(finding.trial())
+                        .flatMap(trial -> ReplayCure.of(finding.difference(), trial))
+                        .ifPresent(cure -> cures.put(finding, cure.text())));
         history.trials().stream()
                 .filter(trial -> trial.ending() == ReplayHistory.Ending.RESTARTED
                         && !dropping.contains(trial.fault().name()))

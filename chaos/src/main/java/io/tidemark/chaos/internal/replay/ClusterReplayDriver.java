@@ -418,8 +418,10 @@ final class ClusterReplayDriver implements ReplayDriver {
         now.traffic.gateways().requireAlive();
         unproxied.requireNone();
         requirePrepared(true);
-        now.waits.until(Timing.MOMENT, () -> now.logs.partitions().stream()
-                .allMatch(partition -> partition.highWatermark().equals(partition.lastStableOffset())));
+        now.waits.until(
+                Timing.MOMENT,
+                () -> now.logs.partitions().stream()
+                        .allMatch(partition -> partition.highWatermark().equals(partition.lastStableOffset())));
         Outcome outcome = outcomes.of(now, storeChanges.finalChanges(), firstCall, isUndisturbed);
         environment.stores().requireNoOtherWriter();
         callsService |= !outcome.requests().isEmpty()

@@ -49,9 +49,10 @@ final class OwnOutcome {
         replay = firstReplay;
         burst.settle();
         settled = Optional.of(reader.ofOwnRun(tables, firstReplay));
-        burst.recordsOfCalls().forEach(sent -> reader.reliedOn()
-                .add("the test itself has written to " + sent.topic()
-                        + " between the application's commit and the next burst"));
+        burst.recordsOfCalls()
+                .forEach(sent -> reader.reliedOn()
+                        .add("the test itself has written to " + sent.topic()
+                                + " between the application's commit and the next burst"));
     }
 
     /** Returns the places in which the first replay differs. */

@@ -91,19 +91,16 @@ public record ReplayCure(Cure cure, String text) {
                 place.kind() == Target.Kind.REQUESTS ? Set.of(Violation.Trait.OF_REQUEST) : Set.of();
         Cure cure = new Symptoms(Damage.DUPLICATED, isTopic ? place.name() : "", cycle, traits).cureOfRepeat();
         boolean isInGroup = cycle.membership() != WorkCycle.Membership.SHARE;
-        boolean isCertain =
-                switch (cure) {
-                    case UNIQUE_KEY -> hasWrite(cycle.steps(), place, statement -> statement.hasVerb("INSERT"));
-                    // A Kafka transaction beside a database can turn the repeat into a loss.
-                    case ONE_TRANSACTION ->
-                        isInGroup
-                                && cycle.steps().stream()
-                                        .noneMatch(step -> step.isToService() || step.isInTransaction())
-                                && !(cycle.has(WorkCycle.Trait.STREAMS) && cycle.has(WorkCycle.Trait.SPRING));
-                    case OFFSETS_IN_TRANSACTION ->
-                        isInGroup && cycle.outputs().anyMatch(step -> step.writes(place.name()));
-                    default -> cure == Cure.IDEMPOTENCY_HEADER || cure == Cure.READ_COMMITTED_LATER;
-                };
+        boolean isCertain = switch (cure) {
+            case UNIQUE_KEY -> hasWrite(cycle.steps(), place, statement -> statement.hasVerb("INSERT"));
+            // A Kafka transaction beside a database can turn the repeat into a loss.
+            case ONE_TRANSACTION ->
+                isInGroup
+                        && cycle.steps().stream().noneMatch(step -> step.isToService() || step.isInTransaction())
+                        && !(cycle.has(WorkCycle.Trait.STREAMS) && cycle.has(WorkCycle.Trait.SPRING));
+            case OFFSETS_IN_TRANSACTION -> isInGroup && cycle.outputs().anyMatch(step -> step.writes(place.name()));
+            default -> cure == Cure.IDEMPOTENCY_HEADER || cure == Cure.READ_COMMITTED_LATER;
+        };
         // A later stage may commit its own offsets before the input comes again.
         boolean hasComeAgain = cure == Cure.READ_COMMITTED_LATER ? !seen.isPassed() : seen.isRedone();
         return Optional.of(of("", cure, Framework.of(cycle))).filter(any -> isCertain && hasComeAgain);

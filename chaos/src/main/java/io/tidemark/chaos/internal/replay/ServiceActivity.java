@@ -147,7 +147,8 @@ final class ServiceActivity {
                     return tables.isEmpty() || tables.contains(name);
                 })
                 .collect(Collectors.toMap(
-                        statement -> statement, statement -> (transactional.contains(statement) ? committed : answered)
+                        statement -> statement,
+                        statement -> (transactional.contains(statement) ? committed : answered)
                                 .getOrDefault(statement, 0L)));
     }
 }

@@ -48,13 +48,17 @@ final class VariedRecords {
                 record.timestamp(),
                 record.key() == null ? null : otherKey(key).getBytes(ISO_8859_1),
                 record.value() == null ? null : otherValue.getBytes(ISO_8859_1));
-        record.headers().forEach(header -> copy.headers()
-                .add(
-                        header.key(),
-                        header.value() != null
-                                        && ID_HEADER.matcher(header.key()).matches()
-                                ? withOther(LAST_DIGIT, textOf(header.value())).getBytes(ISO_8859_1)
-                                : header.value()));
+        record.headers()
+                .forEach(header -> copy.headers()
+                        .add(
+                                header.key(),
+                                header.value() != null
+                                                && ID_HEADER
+                                                        .matcher(header.key())
+                                                        .matches()
+                                        ? withOther(LAST_DIGIT, textOf(header.value()))
+                                                .getBytes(ISO_8859_1)
+                                        : header.value()));
         return Optional.of(copy);
     }
 

@@ -112,7 +112,8 @@ final class LastUndo {
         while (true) {
             kept.addAll(RowChange.addressesOf(locked));
             if (!locked.isEmpty()) {
-                noteObstacle(locked.getFirst(), "another transaction locks its rows. End that transaction before the test");
+                noteObstacle(
+                        locked.getFirst(), "another transaction locks its rows. End that transaction before the test");
             }
             Savepoint start = session.connection().setSavepoint();
             try {

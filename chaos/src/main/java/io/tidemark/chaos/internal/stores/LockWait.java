@@ -16,7 +16,9 @@ record LockWait(String statement, String tables) {
 
     /** @param rows each has the statement first, and the tables last */
     static List<LockWait> of(List<List<String>> rows) {
-        return rows.stream().map(row -> new LockWait(row.getFirst(), row.getLast())).toList();
+        return rows.stream()
+                .map(row -> new LockWait(row.getFirst(), row.getLast()))
+                .toList();
     }
 
     /** Returns the part of a change that this session may have made. An update sets only columns that it names. */

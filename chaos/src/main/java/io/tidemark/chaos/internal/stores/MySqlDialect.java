@@ -173,8 +173,8 @@ final class MySqlDialect implements SqlDialect {
                 "SELECT 'EXPRESSION', TABLE_SCHEMA, TABLE_NAME, 'INSERT', COLUMN_DEFAULT" + WITH_SEQUENCE));
         if (!LISTS_ALL_TRIGGERS.matcher(session.value("SELECT VERSION()")).lookingAt()
                 && session.query("SHOW GRANTS").stream()
-                        .noneMatch(
-                                grant -> GRANT_OF_TRIGGERS.matcher(grant.getFirst()).matches())) {
+                        .noneMatch(grant ->
+                                GRANT_OF_TRIGGERS.matcher(grant.getFirst()).matches())) {
             // The server hides the triggers from this user, so each table may have one.
             queries.add(
                     "SELECT 'TRIGGER', TABLE_SCHEMA, TABLE_NAME, 'INSERT UPDATE DELETE', '' FROM INFORMATION_SCHEMA.TABLES WHERE TABLE_SCHEMA = DATABASE()");

@@ -163,6 +163,8 @@ final class OtherSessions {
 
     /** Returns the tables that somebody else has ever written, also those that are as before now. */
     synchronized Set<String> tables() {
-        return written.keySet().stream().map(address -> address.getFirst()).collect(Collectors.toCollection(TreeSet::new));
+        return written.keySet().stream()
+                .map(address -> address.getFirst())
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -361,8 +361,9 @@ final class RedisReplays implements StoreReplays<State> {
                 .filter(key -> !Objects.equals(left.valueOf(key), end.valueOf(key))
                         || (expires(end.valueOf(key)) && (!isShared || keysOfTest.contains(key))));
         bring(Stream.concat(changes.stream().map(RowChange::id), due).filter(key -> !kept.contains(key)), now, end);
-        ofBoth.stream().filter(change -> undone.containsKey(change.id())).forEach(change -> others.rowOf(change)
-                .ifPresent(other -> merge(change.id(), now, other)));
+        ofBoth.stream()
+                .filter(change -> undone.containsKey(change.id()))
+                .forEach(change -> others.rowOf(change).ifPresent(other -> merge(change.id(), now, other)));
     }
 
     /** Gives a key the test's fields back, except those of somebody else. It stays as it is if they have changed it again. */

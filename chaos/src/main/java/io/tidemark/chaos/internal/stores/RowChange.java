@@ -48,8 +48,9 @@ record RowChange(
             List<Map<String, String>> to,
             Function<Map<String, String>, String> idOf) {
         Map<String, Deque<Map<String, String>>> gone = new HashMap<>();
-        without(from, to).forEach(row -> gone.computeIfAbsent(idOf.apply(row), id -> new ArrayDeque<>())
-                .add(row));
+        without(from, to)
+                .forEach(row -> gone.computeIfAbsent(idOf.apply(row), id -> new ArrayDeque<>())
+                        .add(row));
         List<RowChange> changes = new ArrayList<>();
         for (Map<String, String> row : without(to, from)) {
             String id = idOf.apply(row);

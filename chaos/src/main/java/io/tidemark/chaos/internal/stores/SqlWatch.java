@@ -123,8 +123,9 @@ final class SqlWatch implements OtherSessions.Watch, AutoCloseable {
      */
     List<LockWait> lockWaits() {
         session.rollBack();
-        return session.retrying("Asking for the sessions that wait for a lock in", () -> session.dialect()
-                .lockWaits(session));
+        return session.retrying(
+                "Asking for the sessions that wait for a lock in",
+                () -> session.dialect().lockWaits(session));
     }
 
     private List<List<String>> readMark() throws SQLException {

@@ -152,8 +152,9 @@ public final class StoreGuard implements Witness {
 
     @Override
     public void onUnreadResponse(String service) {
-        guarded(() -> all.stream().filter(store -> store.belongsTo(service)).forEach(store -> store.replays()
-                .onUnreadResponse()));
+        guarded(() -> all.stream()
+                .filter(store -> store.belongsTo(service))
+                .forEach(store -> store.replays().onUnreadResponse()));
     }
 
     private void guarded(Runnable work) {

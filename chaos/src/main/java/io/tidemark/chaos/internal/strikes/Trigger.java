@@ -47,18 +47,12 @@ record Trigger(
 
     /** Returns what can happen at this request, the most telling first. */
     Stream<Strike> strikes() {
-        Stream<Strike> ofRequest =
-                switch (api) {
-                    case PRODUCE ->
-                        Stream.of(
-                                Strike.UNREPLICATED,
-                                Strike.REFUSED,
-                                Strike.UNANSWERED,
-                                Strike.REORDERED,
-                                Strike.RESTART);
-                    case FETCH -> Stream.of(Strike.RESTART);
-                    default -> Stream.of(Strike.BEFORE_COMMIT, Strike.AFTER_COMMIT, Strike.RESTART);
-                };
+        Stream<Strike> ofRequest = switch (api) {
+            case PRODUCE ->
+                Stream.of(Strike.UNREPLICATED, Strike.REFUSED, Strike.UNANSWERED, Strike.REORDERED, Strike.RESTART);
+            case FETCH -> Stream.of(Strike.RESTART);
+            default -> Stream.of(Strike.BEFORE_COMMIT, Strike.AFTER_COMMIT, Strike.RESTART);
+        };
         return ofRequest.filter(strike -> target.canMeet(strike.incident()));
     }
 }

@@ -128,8 +128,10 @@ abstract class DatabaseTables {
         run(writer, "alter table " + table + " drop column note");
         assertThat(read(table).columns()).hasSize(3);
         run(writer, "create table " + table + "_more(due date)");
-        await("the new table").pollInSameThread().atMost(Duration.ofSeconds(30)).until(() -> names().contains(
-                        table + "_more"));
+        await("the new table")
+                .pollInSameThread()
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> names().contains(table + "_more"));
         run(writer, "drop table " + table + "_more");
 
         assertThat(names()).containsExactly(table);

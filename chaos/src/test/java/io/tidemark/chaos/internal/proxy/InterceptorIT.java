@@ -82,9 +82,10 @@ class InterceptorIT {
         try (Producer<String, String> producer = producer(Map.of("enable.idempotence", "true"))) {
             Stream.of("a", "b", "c").forEach(value -> send(producer, value));
             Exchange first = held.get();
-            await("three requests under way").until(() -> producer.metrics().values().stream()
-                    .anyMatch(metric -> metric.metricName().name().equals("requests-in-flight")
-                            && (double) metric.metricValue() >= 3));
+            await("three requests under way")
+                    .until(() -> producer.metrics().values().stream()
+                            .anyMatch(metric -> metric.metricName().name().equals("requests-in-flight")
+                                    && (double) metric.metricValue() >= 3));
             gateways.run(() -> later.on(first));
             producer.close(Duration.ofSeconds(20));
         }

@@ -42,8 +42,9 @@ class SagaInputIT {
     @Test
     @Tag("slow")
     void theOutputOfACallIsNoInputAlthoughItIsRead() throws Exception {
-        TestResult result = replay(new Form("events", false, true, false), (saga, db, cluster) -> cluster.group("saga")
-                .awaitCommitted("events", 0, 1, LONG));
+        TestResult result = replay(
+                new Form("events", false, true, false),
+                (saga, db, cluster) -> cluster.group("saga").awaitCommitted("events", 0, 1, LONG));
 
         assertThat(result.bursts()).isEmpty();
         assertThat(result.obstacle()).contains("writes nothing when it gets its records in events again");

@@ -1021,8 +1021,9 @@ abstract class DatabaseRestores {
         replay(draws);
 
         assertThat(rows(tables)).containsExactly("a 151", "a 151", "a 2");
-        assertThat(stores.changes(before, stores.save())).singleElement().matches(table -> table.name()
-                .equals("invoices"));
+        assertThat(stores.changes(before, stores.save()))
+                .singleElement()
+                .matches(table -> table.name().equals("invoices"));
         stores.finish();
         assertThat(rows(tables)).containsExactly("a 2", "a 51", "a 51");
     }

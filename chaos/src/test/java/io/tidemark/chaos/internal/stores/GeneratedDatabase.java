@@ -388,14 +388,13 @@ public final class GeneratedDatabase implements GeneratedStore {
     }
 
     private void pay(Connection connection, int order, Runnable betweenRequests) throws SQLException {
-        String id =
-                switch (key) {
-                    case COUNTED -> "default";
-                    case SEQUENCE ->
-                        DatabaseServer.column(connection, "select " + nextId()).get(0);
-                    case RANDOM -> String.valueOf(UUID.randomUUID().getMostSignificantBits() >>> 1);
-                    case NATURAL -> String.valueOf(order);
-                };
+        String id = switch (key) {
+            case COUNTED -> "default";
+            case SEQUENCE ->
+                DatabaseServer.column(connection, "select " + nextId()).get(0);
+            case RANDOM -> String.valueOf(UUID.randomUUID().getMostSignificantBits() >>> 1);
+            case NATURAL -> String.valueOf(order);
+        };
         DatabaseServer.run(
                 connection,
                 "insert into payment(id, ord" + (hasLargeObjects ? ", pdf" : "") + ") values (" + id + ", '" + order

@@ -44,8 +44,10 @@ class AimedIncidentIT {
                 .consumer(String.class, String.class, Map.of("group.id", "billing", "enable.auto.commit", false));
         consumer.assign(List.of(ORDERS));
         consumer.seek(ORDERS, 0);
-        await("the order").atMost(Biller.SOON).pollInSameThread().until(() -> !consumer.poll(Duration.ofMillis(100))
-                .isEmpty());
+        await("the order")
+                .atMost(Biller.SOON)
+                .pollInSameThread()
+                .until(() -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
 
         try (AimedIncident incident = aimedAt(Strike.BEFORE_COMMIT)) {
             consumer.commitSync(Map.of(ORDERS, new OffsetAndMetadata(0)));
@@ -111,8 +113,10 @@ class AimedIncidentIT {
                 Audit audit = Audit.on(cluster)) {
             restorer.assign(List.of(ORDERS));
             restorer.seek(ORDERS, 0);
-            await("the order").atMost(Biller.SOON).pollInSameThread().until(() -> !restorer.poll(Duration.ofMillis(100))
-                    .isEmpty());
+            await("the order")
+                    .atMost(Biller.SOON)
+                    .pollInSameThread()
+                    .until(() -> !restorer.poll(Duration.ofMillis(100)).isEmpty());
 
             assertThat(audit.result().findings()).isEmpty();
         }

@@ -93,8 +93,9 @@ class AuditIT {
         writeOne(ACKS_0, "b", "1");
         await("both records").atMost(Biller.SOON).until(() -> bills.highWatermark() == 2);
         cluster.clock().advance(Duration.ofMinutes(5));
-        await("the retention").atMost(Biller.SOON).until(() -> bills.recordsOn(1)
-                .isEmpty());
+        await("the retention")
+                .atMost(Biller.SOON)
+                .until(() -> bills.recordsOn(1).isEmpty());
 
         Audit.Result result = audit.result();
 
@@ -107,8 +108,9 @@ class AuditIT {
         create(Map.of());
         writeOne(Biller.ACKS_1, "old", "1");
         cluster.clients().admin().deleteTopics(List.of(TOPIC)).all().get();
-        await("the deletion").atMost(Biller.SOON).until(() -> !cluster.topic(TOPIC)
-                .exists());
+        await("the deletion")
+                .atMost(Biller.SOON)
+                .until(() -> !cluster.topic(TOPIC).exists());
         assertFindsNothingIn(1);
         create(Map.of());
         assertFindsNothingIn(1);
@@ -200,8 +202,10 @@ class AuditIT {
             write(producer, "sent-again", "paid");
 
             assertThat(audit.result().findings())
-                    .extracting(AuditFinding::type, AuditFinding::count, finding -> finding.sentence()
-                            .contains("(key given-up)"))
+                    .extracting(
+                            AuditFinding::type,
+                            AuditFinding::count,
+                            finding -> finding.sentence().contains("(key given-up)"))
                     .containsExactly(tuple(AuditFinding.Type.GAVE_UP, 1, true));
         }
     }

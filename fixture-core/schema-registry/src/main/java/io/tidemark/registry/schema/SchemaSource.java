@@ -31,15 +31,14 @@ public record SchemaSource(SchemaType type, String text, List<SchemaReference> r
      * @throws IllegalArgumentException if the file has another ending or cannot be read
      */
     public static SchemaSource file(String file) {
-        SchemaType type =
-                switch (file.substring(file.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT)) {
-                    case "avsc" -> SchemaType.AVRO;
-                    case "json" -> SchemaType.JSON;
-                    case "proto" -> SchemaType.PROTOBUF;
-                    default ->
-                        throw new IllegalArgumentException("The type of schema file [" + file
-                                + "] is unknown: its name must end with .avsc, .json or .proto");
-                };
+        SchemaType type = switch (file.substring(file.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT)) {
+            case "avsc" -> SchemaType.AVRO;
+            case "json" -> SchemaType.JSON;
+            case "proto" -> SchemaType.PROTOBUF;
+            default ->
+                throw new IllegalArgumentException("The type of schema file [" + file
+                        + "] is unknown: its name must end with .avsc, .json or .proto");
+        };
         return of(type, SchemaFile.read(file));
     }
 

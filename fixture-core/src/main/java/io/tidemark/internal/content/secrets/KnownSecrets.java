@@ -208,7 +208,8 @@ public final class KnownSecrets {
     }
 
     private static void addOfData(String value) {
-        OF_DATA.updateAndGet(both -> both.getFirst().chars() < MOST_CHARS ? both : List.of(new SecretValues(), both.getFirst()))
+        OF_DATA.updateAndGet(both ->
+                        both.getFirst().chars() < MOST_CHARS ? both : List.of(new SecretValues(), both.getFirst()))
                 .getFirst()
                 .add(value);
     }

@@ -92,20 +92,19 @@ final class ConsumerCauses {
                         : "its offset was out of range, so ")
                 .findFirst()
                 .orElse("");
-        Cause cause =
-                switch (seek.origin()) {
-                    case LATEST ->
-                        Cause.harm(
-                                written,
-                                text + ": " + outOfRange
-                                        + "it asked for the latest offset. Set auto.offset.reset=earliest and do not seek to the end, or write after cluster.group(...).awaitReading(...)");
-                    case COMMITTED ->
-                        Cause.harm(
-                                written,
-                                text
-                                        + ": the group had committed that offset without fetching them. auto.offset.reset counts only for a group without an offset");
-                    default -> Cause.unusual(written, text + ". Check its calls of seek()");
-                };
+        Cause cause = switch (seek.origin()) {
+            case LATEST ->
+                Cause.harm(
+                        written,
+                        text + ": " + outOfRange
+                                + "it asked for the latest offset. Set auto.offset.reset=earliest and do not seek to the end, or write after cluster.group(...).awaitReading(...)");
+            case COMMITTED ->
+                Cause.harm(
+                        written,
+                        text
+                                + ": the group had committed that offset without fetching them. auto.offset.reset counts only for a group without an offset");
+            default -> Cause.unusual(written, text + ". Check its calls of seek()");
+        };
         return Optional.of(cause.at(seek.partition().topic(), skipped));
     }
 

@@ -152,8 +152,10 @@ final class Diagnosis {
         add(Kind.LACK, logged::skippedRecords);
         add(Kind.OTHER, logged::earlier);
         loggedCount = found.size();
-        add(Kind.LACK, () -> ofServices.stream()
-                .map(report -> new Cause(report.weight(), facts.account.now(), report.text()).logged()));
+        add(
+                Kind.LACK,
+                () -> ofServices.stream()
+                        .map(report -> new Cause(report.weight(), facts.account.now(), report.text()).logged()));
     }
 
     /** Logged errors do not count, because the test may have provoked them. */

@@ -107,9 +107,10 @@ public final class Findings {
 
     /** Returns the first finding, if the evidence has a cause that is more than a hint. */
     public static Optional<String> causeOf(CollectedEvidence evidence) {
-        boolean hasMoreThanHints = evidence.timeline().of(Kind.WARNING).anyMatch(event -> Stream.of(
-                        Weight.HARM, Weight.UNUSUAL, Weight.PASSED)
-                .anyMatch(weight -> weight.detail == event.detail()));
+        boolean hasMoreThanHints = evidence.timeline()
+                .of(Kind.WARNING)
+                .anyMatch(event -> Stream.of(Weight.HARM, Weight.UNUSUAL, Weight.PASSED)
+                        .anyMatch(weight -> weight.detail == event.detail()));
         return hasMoreThanHints ? of(evidence).stream().findFirst() : Optional.empty();
     }
 

@@ -58,24 +58,26 @@ final class GroupCauses {
     }
 
     Stream<Cause> deadMembers() {
-        return groups.stream().map(SubscribedGroup::state).flatMap(group -> group.members().stream()
-                .filter(member -> !group.type().equals(GroupState.SHARE)
-                        && !member.clientId().isEmpty()
-                        && account.clients().containsKey(member.clientId())
-                        && !connected.contains(member.clientId())
-                        // Without partitions, it holds up only a rebalance.
-                        && !(member.assigned().isEmpty()
-                                && member.target().isEmpty()
-                                && group.state().equals(GroupState.STABLE))
-                        && group.members().stream().anyMatch(other -> connected.contains(other.clientId())))
-                .map(member -> Cause.harm(
-                                account.now(),
-                                Silence.faultBefore(facts, account.client(member.clientId()))
-                                        + Words.client(member.clientId())
-                                        + " has no connection, and has not left group "
-                                        + group.groupId()
-                                        + ", so nobody gets its partitions until its session.timeout.ms has passed. Close it and give it no group.instance.id, or call cluster.groups().expireDisconnectedMembers()")
-                        .ofClient(member.clientId())));
+        return groups.stream()
+                .map(SubscribedGroup::state)
+                .flatMap(group -> group.members().stream()
+                        .filter(member -> !group.type().equals(GroupState.SHARE)
+                                && !member.clientId().isEmpty()
+                                && account.clients().containsKey(member.clientId())
+                                && !connected.contains(member.clientId())
+                                // Without partitions, it holds up only a rebalance.
+                                && !(member.assigned().isEmpty()
+                                        && member.target().isEmpty()
+                                        && group.state().equals(GroupState.STABLE))
+                                && group.members().stream().anyMatch(other -> connected.contains(other.clientId())))
+                        .map(member -> Cause.harm(
+                                        account.now(),
+                                        Silence.faultBefore(facts, account.client(member.clientId()))
+                                                + Words.client(member.clientId())
+                                                + " has no connection, and has not left group "
+                                                + group.groupId()
+                                                + ", so nobody gets its partitions until its session.timeout.ms has passed. Close it and give it no group.instance.id, or call cluster.groups().expireDisconnectedMembers()")
+                                .ofClient(member.clientId())));
     }
 
     Stream<Cause> rebalances() {
@@ -163,22 +165,25 @@ final class GroupCauses {
 
     /** Finds two listeners of a framework that read one topic in one group, if one of them has got records that the other lacks. */
     Stream<Cause> rivalListeners(Failure failure) {
-        return groups.stream().flatMap(group -> group.state().members().stream()
-                .flatMap(member -> rivalsOf(group, member)
-                        .filter(rival -> areListeners(member, rival, failure)
-                                && !Objects.equals(
-                                        failure.listeners.get(member.clientId()),
-                                        failure.listeners.get(rival.clientId())))
-                        .flatMap(rival -> failure.deliveries()
-                                .filter(sent -> sent.clientId().equals(rival.clientId())
-                                        && failure.links()
-                                                .includes(sent.partition().topic())
-                                        && failure.mayComeFromReadersOf(
-                                                sent.partition().topic())
-                                        && takenTopics(group, member, rival)
-                                                .anyMatch(sent.partition().topic()::equals))
-                                .map(sent -> sentToOne(sent, member))))
-                .limit(1));
+        return groups.stream()
+                .flatMap(group -> group.state().members().stream()
+                        .flatMap(member -> rivalsOf(group, member)
+                                .filter(rival -> areListeners(member, rival, failure)
+                                        && !Objects.equals(
+                                                failure.listeners.get(member.clientId()),
+                                                failure.listeners.get(rival.clientId())))
+                                .flatMap(rival -> failure.deliveries()
+                                        .filter(sent -> sent.clientId().equals(rival.clientId())
+                                                && failure.links()
+                                                        .includes(
+                                                                sent.partition().topic())
+                                                && failure.mayComeFromReadersOf(
+                                                        sent.partition().topic())
+                                                && takenTopics(group, member, rival)
+                                                        .anyMatch(
+                                                                sent.partition().topic()::equals))
+                                        .map(sent -> sentToOne(sent, member))))
+                        .limit(1));
     }
 
     private Cause sentToOne(Delivery sent, Member other) {
@@ -244,20 +249,22 @@ final class GroupCauses {
 
     /** An application has several members on purpose. It is a mistake only if a consumer of the test shares a topic with them. */
     Stream<Cause> sharedRecords(Failure failure) {
-        return groups.stream().flatMap(group -> group.state().members().stream()
-                .filter(member -> !member.assigned().isEmpty()
-                        && !Facts.isOfStreams(member.clientId())
-                        && rivalsOf(group, member).findAny().isPresent()
-                        && failure.isOfTest(account.client(member.clientId())))
-                .limit(1)
-                .map(member -> Stream.concat(Stream.of(member), rivalsOf(group, member))
-                        .toList())
-                .map(sharing -> Cause.hint(
-                                account.now(),
-                                namesOf(sharing) + " are all in group "
-                                        + group.state().groupId()
-                                        + ", so each record goes to only one of them. A consumer that needs all records needs its own group.id")
-                        .ofClients(sharing.stream().map(Member::clientId).toList())));
+        return groups.stream()
+                .flatMap(group -> group.state().members().stream()
+                        .filter(member -> !member.assigned().isEmpty()
+                                && !Facts.isOfStreams(member.clientId())
+                                && rivalsOf(group, member).findAny().isPresent()
+                                && failure.isOfTest(account.client(member.clientId())))
+                        .limit(1)
+                        .map(member -> Stream.concat(Stream.of(member), rivalsOf(group, member))
+                                .toList())
+                        .map(sharing -> Cause.hint(
+                                        account.now(),
+                                        namesOf(sharing) + " are all in group "
+                                                + group.state().groupId()
+                                                + ", so each record goes to only one of them. A consumer that needs all records needs its own group.id")
+                                .ofClients(
+                                        sharing.stream().map(Member::clientId).toList())));
     }
 
     private static List<String> idsOf(GroupState group) {

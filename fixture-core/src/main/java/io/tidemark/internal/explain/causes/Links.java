@@ -180,9 +180,12 @@ final class Links {
     }
 
     private boolean isQuoted(String topic) {
-        return quoted.computeIfAbsent(topic, first -> account.writes().stream()
-                .filter(write -> write.partition().topic().equals(topic) && failure.testStart.isBefore(write.when()))
-                .anyMatch(write -> isIdentified(write.records())));
+        return quoted.computeIfAbsent(
+                topic,
+                first -> account.writes().stream()
+                        .filter(write ->
+                                write.partition().topic().equals(topic) && failure.testStart.isBefore(write.when()))
+                        .anyMatch(write -> isIdentified(write.records())));
     }
 
     private Closeness ofClient(String id) {

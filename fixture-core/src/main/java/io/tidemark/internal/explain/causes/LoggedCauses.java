@@ -53,8 +53,9 @@ final class LoggedCauses {
 
     /** Returns the record that an error names, or else the last one at which it can have happened. */
     private Optional<LoggedError.Place> recordOf(LoggedError error) {
-        return Optional.ofNullable(error.place()).or(() -> deliveryBefore(error)
-                .map(sent -> new LoggedError.Place(sent.partition(), sent.endOffset() - 1)));
+        return Optional.ofNullable(error.place())
+                .or(() -> deliveryBefore(error)
+                        .map(sent -> new LoggedError.Place(sent.partition(), sent.endOffset() - 1)));
     }
 
     /** Returns true if the application has failed at this record, and has gone on. */
@@ -66,9 +67,10 @@ final class LoggedCauses {
 
     /** Returns true if a group has failed at a record, which shows that it gets its input. */
     boolean hasFailedIn(String groupId) {
-        return errors.stream().flatMap(error -> recordOf(error).stream()).anyMatch(place -> facts.deliveries(
-                        place.partition())
-                .anyMatch(sent -> sent.groupId().equals(groupId) && sent.covers(place.offset())));
+        return errors.stream()
+                .flatMap(error -> recordOf(error).stream())
+                .anyMatch(place -> facts.deliveries(place.partition())
+                        .anyMatch(sent -> sent.groupId().equals(groupId) && sent.covers(place.offset())));
     }
 
     /** Returns true if an error names the record at which the work of the application has ended. */

@@ -86,8 +86,9 @@ record MissingCommits(Facts facts, Failure failure, List<SubscribedGroup> groups
         String text = Silence.faultBefore(facts, client) + Words.of(client) + " was sent " + Words.of(records)
                 + " at offset " + offset + " of " + sent.partition() + ", and has not committed it in "
                 + sent.when().msUntil(facts.account.now()) + " ms. " + reasonOf(client, committed == offset);
-        return weightOf(sent, client).map(weight -> new Cause(weight, sent.when(), text)
-                .at(sent.partition().topic(), records));
+        return weightOf(sent, client)
+                .map(weight ->
+                        new Cause(weight, sent.when(), text).at(sent.partition().topic(), records));
     }
 
     /**

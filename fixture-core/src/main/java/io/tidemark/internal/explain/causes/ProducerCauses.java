@@ -100,9 +100,12 @@ final class ProducerCauses {
     Stream<Cause> duplicates(Symptom symptom) {
         Map<Object, List<Copy>> copies = new LinkedHashMap<>();
         facts.applicationLogs()
-                .forEach(log -> log.records().stream().filter(Facts::isValid).forEach(record -> copies.computeIfAbsent(
-                                List.of(log.state().topic(), Facts.contentOf(record)), first -> new ArrayList<>())
-                        .add(new Copy(log.partition(), record))));
+                .forEach(log -> log.records().stream()
+                        .filter(Facts::isValid)
+                        .forEach(record -> copies.computeIfAbsent(
+                                        List.of(log.state().topic(), Facts.contentOf(record)),
+                                        first -> new ArrayList<>())
+                                .add(new Copy(log.partition(), record))));
         return copies.values().stream()
                 .filter(same -> same.size() > 1)
                 .limit(Diagnosis.MOST_EXAMINED)
@@ -198,8 +201,8 @@ final class ProducerCauses {
                             .toList();
                     boolean isOvertaken = later.stream().skip(1).anyMatch(write -> isRetry(failed, write))
                             && facts.writes(failed.partition())
-                                    .noneMatch(earlier ->
-                                            !failed.when().isBefore(earlier.when()) && isRetry(earlier, later.getFirst()));
+                                    .noneMatch(earlier -> !failed.when().isBefore(earlier.when())
+                                            && isRetry(earlier, later.getFirst()));
                     return isOvertaken
                             ? Stream.of(Cause.harm(
                                             failed.when(),
@@ -293,11 +296,12 @@ final class ProducerCauses {
     /** Finds a failure that lists the same records in two orders, or takes one for another, while they are in several partitions. */
     Stream<Cause> spreadRecords(Symptom symptom) {
         Map<String, List<Copy>> named = new TreeMap<>();
-        facts.applicationLogs().forEach(log -> log.records().stream()
-                .limit(Diagnosis.MOST_EXAMINED)
-                .filter(record -> record.value() != null && symptom.names(valueOf(record)))
-                .forEach(record -> named.computeIfAbsent(log.state().topic(), first -> new ArrayList<>())
-                        .add(new Copy(log.partition(), record))));
+        facts.applicationLogs()
+                .forEach(log -> log.records().stream()
+                        .limit(Diagnosis.MOST_EXAMINED)
+                        .filter(record -> record.value() != null && symptom.names(valueOf(record)))
+                        .forEach(record -> named.computeIfAbsent(log.state().topic(), first -> new ArrayList<>())
+                                .add(new Copy(log.partition(), record))));
         return named.values().stream()
                 .filter(copies -> symptom.counts().isEmpty()
                         && !SymptomText.allowsAnyOrder(symptom.message())
@@ -308,7 +312,8 @@ final class ProducerCauses {
                                                 .count()
                                         == 1))
                 .flatMap(copies -> copies.stream()
-                        .filter(other -> !other.partition().equals(copies.getFirst().partition()))
+                        .filter(other ->
+                                !other.partition().equals(copies.getFirst().partition()))
                         .limit(1)
                         .map(other -> Cause.unusual(
                                         facts.writtenAt(other.partition(), other.record()),
@@ -322,21 +327,22 @@ final class ProducerCauses {
 
     Stream<Cause> splitKeys() {
         Map<Object, TopicPartition> firsts = new HashMap<>();
-        return facts.applicationLogs().flatMap(log -> log.records().stream()
-                .filter(record -> record.key() != null)
-                .flatMap(record -> Stream.ofNullable(firsts.putIfAbsent(
-                                List.of(
-                                        log.state().topic(),
-                                        Facts.contentOf(record).getFirst()),
-                                log.partition()))
-                        .filter(first -> !first.equals(log.partition()))
-                        .map(first -> Cause.hint(
-                                        facts.writtenAt(log.partition(), record),
-                                        "Records of the key "
-                                                + Words.shown(String.valueOf(ReplicaRecords.exactKey(record)))
-                                                + " are in " + first + " and in " + log.partition() + ANY_ORDER)
-                                .in(log.state().topic())))
-                .limit(1));
+        return facts.applicationLogs()
+                .flatMap(log -> log.records().stream()
+                        .filter(record -> record.key() != null)
+                        .flatMap(record -> Stream.ofNullable(firsts.putIfAbsent(
+                                        List.of(
+                                                log.state().topic(),
+                                                Facts.contentOf(record).getFirst()),
+                                        log.partition()))
+                                .filter(first -> !first.equals(log.partition()))
+                                .map(first -> Cause.hint(
+                                                facts.writtenAt(log.partition(), record),
+                                                "Records of the key "
+                                                        + Words.shown(String.valueOf(ReplicaRecords.exactKey(record)))
+                                                        + " are in " + first + " and in " + log.partition() + ANY_ORDER)
+                                        .in(log.state().topic())))
+                        .limit(1));
     }
 
     /** Finds a tombstone that has reached a consumer, if the failure is about a null. */

@@ -177,7 +177,8 @@ public final class RecordStories {
     /** Selects the part of the leader's log in which writes begin. A write with {@code acks=0} has no known offset. */
     private RecordScan around(List<Write> writes, PartitionState state) {
         RecordScan log = new PartitionInspection(
-                        ClusterInternals.running(cluster).nodes(), writes.getFirst().partition())
+                        ClusterInternals.running(cluster).nodes(),
+                        writes.getFirst().partition())
                 .on(state.leader().orElseThrow(), state);
         LongSummaryStatistics offsets = writes.stream()
                 .mapToLong(Write::baseOffset)

@@ -48,11 +48,13 @@ final class ShareCauses {
                         .filter(group -> facts.clients()
                                 .allMatch(client -> client.hasAllShareSteps()
                                         || !client.groupId().equals(group.getKey())))
-                        .flatMap(group -> group.getValue().stream().flatMap(state -> facts.applicationLogs()
-                                .filter(log -> log.state().name().equals(state.partition())
-                                        && failure.mayComeFromReadersOf(
-                                                log.state().topic()))
-                                .map(log -> new Share(group.getKey(), log, state, stepsOf(group.getKey(), log)))))
+                        .flatMap(group -> group.getValue().stream()
+                                .flatMap(state -> facts.applicationLogs()
+                                        .filter(log -> log.state().name().equals(state.partition())
+                                                && failure.mayComeFromReadersOf(
+                                                        log.state().topic()))
+                                        .map(log ->
+                                                new Share(group.getKey(), log, state, stepsOf(group.getKey(), log)))))
                         .filter(share -> !share.steps().isEmpty());
     }
 
@@ -184,7 +186,8 @@ final class ShareCauses {
                     ? Stream.empty()
                     : Stream.of(Cause.unusual(
                                     facts.writtenAt(share.log().partition(), waiting.getFirst()),
-                                    "Share group " + share.groupId() + " has not got " + share.nameOf(waiting.getFirst())
+                                    "Share group " + share.groupId() + " has not got "
+                                            + share.nameOf(waiting.getFirst())
                                             + ". "
                                             + (isConnected
                                                     ? "Its members may be busy with earlier records, or may have stopped polling"

@@ -82,7 +82,8 @@ final class SurplusCauses {
                             || kind == Symptom.Kind.EXCESS
                             || (kind == Symptom.Kind.OTHER
                                     && !logged.hasPassed(
-                                            again.partition(), repeated.getFirst().offset())))) {
+                                            again.partition(),
+                                            repeated.getFirst().offset())))) {
                 return Optional.of(new Cause(
                                 isStuck ? Cause.Weight.HARM : Cause.Weight.UNUSUAL,
                                 again.when(),
@@ -147,21 +148,23 @@ final class SurplusCauses {
     }
 
     Stream<Cause> uncommitted() {
-        return logsWhoseReadersMatter().flatMap(log -> facts.deliveries(log.partition())
-                .filter(delivery -> !account.client(delivery.clientId()).isReadCommitted())
-                .flatMap(delivery -> log.between(delivery.fromOffset(), delivery.endOffset()).stream()
-                        .filter(record -> !Facts.isValid(record))
-                        .limit(1)
-                        .map(record -> Cause.harm(
-                                        delivery.when(),
-                                        Words.client(delivery.clientId()) + " was sent " + Words.of(record) + " from "
-                                                + log.partition() + ", whose transaction "
-                                                + (record.transactionOutcome() == TransactionOutcome.OPEN
-                                                        ? "is still open"
-                                                        : "was aborted")
-                                                + ". Set isolation.level=read_committed")
-                                .at(log.state().topic(), List.of(record))))
-                .limit(1));
+        return logsWhoseReadersMatter()
+                .flatMap(log -> facts.deliveries(log.partition())
+                        .filter(delivery -> !account.client(delivery.clientId()).isReadCommitted())
+                        .flatMap(delivery -> log.between(delivery.fromOffset(), delivery.endOffset()).stream()
+                                .filter(record -> !Facts.isValid(record))
+                                .limit(1)
+                                .map(record -> Cause.harm(
+                                                delivery.when(),
+                                                Words.client(delivery.clientId()) + " was sent " + Words.of(record)
+                                                        + " from "
+                                                        + log.partition() + ", whose transaction "
+                                                        + (record.transactionOutcome() == TransactionOutcome.OPEN
+                                                                ? "is still open"
+                                                                : "was aborted")
+                                                        + ". Set isolation.level=read_committed")
+                                        .at(log.state().topic(), List.of(record))))
+                        .limit(1));
     }
 
     /** Many tests pass over old records, so these count only if the failure names one of them or has found too many. */

@@ -43,8 +43,10 @@ final class TopicCauses {
         Stream<String> shared = facts.clients()
                 .filter(client -> client.hasSent(ApiKey.SHARE_GROUP_HEARTBEAT))
                 .flatMap(client -> client.topics().stream());
-        fetched = Stream.concat(shared, account.positions().keySet().stream().map(reader -> reader.partition()
-                        .topic()))
+        fetched = Stream.concat(
+                        shared,
+                        account.positions().keySet().stream()
+                                .map(reader -> reader.partition().topic()))
                 .collect(Collectors.toSet());
         filled = facts.partitions.stream()
                 .filter(state -> state.logEndOffset(state.leader().orElse(-1)).orElse(1) > 0)
@@ -116,18 +118,20 @@ final class TopicCauses {
 
     Stream<Cause> unnoticed() {
         List<String> unread = unread();
-        return facts.clients().filter(ClientProfile::hasPattern).flatMap(client -> facts.events(
-                        TimelineEvent.Kind.TOPIC)
-                .filter(event -> unread.contains(event.subject())
-                        && event.timestampMs()
-                                >= client.last(ApiKey.METADATA)
-                                        .orElse(account.now())
-                                        .timeMs())
-                .map(event -> Cause.unusual(
-                        client.lastSeen(),
-                        Words.of(client) + " seems to subscribe to a pattern, and has not asked for metadata since "
-                                + event.subject()
-                                + " was created. Create the topic first, or lower metadata.max.age.ms")));
+        return facts.clients()
+                .filter(ClientProfile::hasPattern)
+                .flatMap(client -> facts.events(TimelineEvent.Kind.TOPIC)
+                        .filter(event -> unread.contains(event.subject())
+                                && event.timestampMs()
+                                        >= client.last(ApiKey.METADATA)
+                                                .orElse(account.now())
+                                                .timeMs())
+                        .map(event -> Cause.unusual(
+                                client.lastSeen(),
+                                Words.of(client)
+                                        + " seems to subscribe to a pattern, and has not asked for metadata since "
+                                        + event.subject()
+                                        + " was created. Create the topic first, or lower metadata.max.age.ms")));
     }
 
     /** Finds input that waits for an application which has not begun to consume, and whose framework has said why. */

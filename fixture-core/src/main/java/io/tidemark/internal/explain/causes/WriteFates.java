@@ -161,8 +161,9 @@ final class WriteFates {
 
     private static boolean isFirstOf(Write write, ReplicaRecord record) {
         return record.producerId() == write.batch().producerId()
-                && write.records().stream().limit(1).allMatch(first -> Facts.contentOf(first)
-                        .equals(Facts.contentOf(record)));
+                && write.records().stream()
+                        .limit(1)
+                        .allMatch(first -> Facts.contentOf(first).equals(Facts.contentOf(record)));
     }
 
     private boolean isCompacted(Write write) {

@@ -46,10 +46,11 @@ final class EvidenceChart {
         this.startMs = evidence.timeline().startMs();
         List<Long> moments = new ArrayList<>();
         evidence.timeline().events().forEach(event -> moments.add(event.timestampMs()));
-        evidence.histories().forEach(history -> history.moments().stream()
-                .map(Moment::timestampMs)
-                .filter(timestampMs -> timestampMs >= startMs)
-                .forEach(moments::add));
+        evidence.histories()
+                .forEach(history -> history.moments().stream()
+                        .map(Moment::timestampMs)
+                        .filter(timestampMs -> timestampMs >= startMs)
+                        .forEach(moments::add));
         this.scale = new TimeScale(moments);
     }
 

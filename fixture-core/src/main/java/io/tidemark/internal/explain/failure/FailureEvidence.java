@@ -149,8 +149,9 @@ public final class FailureEvidence implements Consumer<Cluster> {
         if (own.isEmpty() && closed.isEmpty()) {
             return running;
         }
-        Stream<Cluster> used = running.stream().filter(cluster -> ClusterAccount.of(cluster).clients().values().stream()
-                .anyMatch(client -> client.lastSeen().nanos() - testStartNanos > 0));
+        Stream<Cluster> used = running.stream()
+                .filter(cluster -> ClusterAccount.of(cluster).clients().values().stream()
+                        .anyMatch(client -> client.lastSeen().nanos() - testStartNanos > 0));
         return Stream.concat(own.stream(), used).distinct().toList();
     }
 

@@ -102,9 +102,12 @@ final class Controls {
         buttons.add(
                 linkFault("Cut", "End cut", name, cuts, () -> cluster.links().isolate(node.id())));
         if (node.isBroker()) {
-            buttons.add(linkFault("Stall", "End stall", name, stalls, () -> cluster.links()
-                    .stallReplication(node.id())
-                    .maybe()));
+            buttons.add(linkFault(
+                    "Stall",
+                    "End stall",
+                    name,
+                    stalls,
+                    () -> cluster.links().stallReplication(node.id()).maybe()));
         }
         return new Group(
                 (node.isBroker() ? Html.broker(node.id()) : name) + " "
@@ -133,8 +136,11 @@ final class Controls {
     }
 
     private Button advance(String label, Duration by) {
-        return new Button(label, "clock", can(Capability.ADVANCE_CLOCK), () -> cluster.clock()
-                .advance(by));
+        return new Button(
+                label,
+                "clock",
+                can(Capability.ADVANCE_CLOCK),
+                () -> cluster.clock().advance(by));
     }
 
     /** Unlike {@link Cluster#heal()}, this does not set the clock back, which would mix up the chart. */

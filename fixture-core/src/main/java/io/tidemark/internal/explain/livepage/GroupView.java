@@ -44,9 +44,11 @@ record GroupView(Cluster cluster, ClusterView view, GroupState group) {
     private String deliveries() {
         List<SharePartitionState> all = ClusterAccount.sharePartitions(cluster, group);
         HtmlTable table = new HtmlTable("partition", "start offset", "lag");
-        all.stream().limit(StateView.MOST_ROWS).forEach(partition -> table.row("")
-                .text(partition.partition())
-                .values(partition.startOffset(), partition.lag() < 0 ? "unknown" : partition.lag()));
+        all.stream()
+                .limit(StateView.MOST_ROWS)
+                .forEach(partition -> table.row("")
+                        .text(partition.partition())
+                        .values(partition.startOffset(), partition.lag() < 0 ? "unknown" : partition.lag()));
         return all.isEmpty() ? "" : table.toHtml() + StateView.rest(all.size() - StateView.MOST_ROWS);
     }
 

@@ -58,14 +58,13 @@ record StandingFault(
 
     private static Optional<StandingFault> of(ClusterNode node) {
         NodeState state = node.state();
-        Optional<String> name =
-                switch (state) {
-                    case KILLED -> Optional.of("kill " + node.id());
-                    case STOPPED -> Optional.of("stop " + node.id());
-                    case PAUSED -> Optional.of("pause " + node.id());
-                    case FAILED -> Optional.of("node " + node.id() + " has failed");
-                    case STARTING, RUNNING -> Optional.empty();
-                };
+        Optional<String> name = switch (state) {
+            case KILLED -> Optional.of("kill " + node.id());
+            case STOPPED -> Optional.of("stop " + node.id());
+            case PAUSED -> Optional.of("pause " + node.id());
+            case FAILED -> Optional.of("node " + node.id() + " has failed");
+            case STARTING, RUNNING -> Optional.empty();
+        };
         Kind kind = state == NodeState.FAILED ? Kind.FAILURE : Kind.NODE;
         return name.map(text -> new StandingFault(List.of(node, state), kind, text, Set.of(node.id()), null, () -> {}));
     }

@@ -65,8 +65,10 @@ final class StateView {
                 "Transactions",
                 () -> coordinated(InternalTopics.TRANSACTION_STATE, "Transactions", this::transactions)));
         sections.add(section("faults", "Faults that are not healed", this::faults));
-        sections.add(section("events", "What happened last", () -> views().lastEvents(
-                        partition == null ? List.of() : List.of(partition))));
+        sections.add(section(
+                "events",
+                "What happened last",
+                () -> views().lastEvents(partition == null ? List.of() : List.of(partition))));
         return String.join("\n", sections)
                 + Html.element("p", "note", "bootstrap.servers=" + cluster.bootstrapServers());
     }

@@ -24,12 +24,14 @@ public record TransactionCleanup(ClusterNodes nodes) {
         TransactionRequests requests = new TransactionRequests(nodes);
         // The coordinator refuses this if the transaction has ended in another way.
         requests.end(transactionalId, producerId, producerEpoch, false);
-        await("The transaction of " + transactionalId, () -> !requests.describe(transactionalId)
-                .response()
-                .transactionStates()
-                .getFirst()
-                .transactionState()
-                .startsWith("Prepare"));
+        await(
+                "The transaction of " + transactionalId,
+                () -> !requests.describe(transactionalId)
+                        .response()
+                        .transactionStates()
+                        .getFirst()
+                        .transactionState()
+                        .startsWith("Prepare"));
     }
 
     /** Writes the marker that no coordinator sends, as an operator does (KIP-664). */
@@ -49,8 +51,11 @@ public record TransactionCleanup(ClusterNodes nodes) {
                     .anyMatch(producer -> producer.producerId() == orphan.producerId()
                             && producer.transactionStartOffset().isPresent());
             if (isOpen) {
-                state.get().leader().ifPresent(leader -> nodes.broker(leader)
-                        .callUnlessEnded(abortMarker(orphan), WriteTxnMarkersResponse.class, "abort " + orphan));
+                state.get()
+                        .leader()
+                        .ifPresent(leader -> nodes.broker(leader)
+                                .callUnlessEnded(
+                                        abortMarker(orphan), WriteTxnMarkersResponse.class, "abort " + orphan));
             }
             return !isOpen;
         });

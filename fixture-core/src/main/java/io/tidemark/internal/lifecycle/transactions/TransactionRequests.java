@@ -110,8 +110,8 @@ public final class TransactionRequests {
                 transactionalId,
                 new DescribeTransactionsRequest().setTransactionalIds(List.of(transactionalId)),
                 DescribeTransactionsResponse.class,
-                response ->
-                        ErrorCode.forCode(response.transactionStates().getFirst().errorCode()),
+                response -> ErrorCode.forCode(
+                        response.transactionStates().getFirst().errorCode()),
                 "describe");
     }
 
@@ -196,8 +196,8 @@ public final class TransactionRequests {
     /** Adds a group to a transaction, and sends the one offset of the request to the group's coordinator. */
     void sendOffset(TxnOffsetCommitRequest commit, String task) {
         commit.topics().forEach(topic -> topic.setTopicId(topicId(topic.name())));
-        Function<TxnOffsetCommitResponse, ErrorCode> error = response ->
-                ErrorCode.forCode(response.topics().getFirst().partitions().getFirst().errorCode());
+        Function<TxnOffsetCommitResponse, ErrorCode> error = response -> ErrorCode.forCode(
+                response.topics().getFirst().partitions().getFirst().errorCode());
         Answer<TxnOffsetCommitResponse> answer = until(
                 () -> coordinatorNow(InternalTopics.CONSUMER_OFFSETS, GROUP_KEY, commit.groupId()),
                 () -> commit,

@@ -112,7 +112,9 @@ final class CoordinatorBook {
                     call,
                     Milestone.Type.LEFT,
                     owner,
-                    leave.members().isEmpty() ? null : leave.members().getFirst().reason());
+                    leave.members().isEmpty()
+                            ? null
+                            : leave.members().getFirst().reason());
         } else if (call.api() == ApiKey.END_TXN && request instanceof EndTxnRequest end) {
             return end.committed() ? Milestone.Type.COMMITTED : Milestone.Type.ABORTED;
         } else if (call.api() == ApiKey.INIT_PRODUCER_ID
@@ -140,15 +142,17 @@ final class CoordinatorBook {
     static Map<TopicPartition, Long> offsetsOf(Call call, ApiMessage request) {
         Map<TopicPartition, Long> offsets = new HashMap<>();
         if (call.api() == ApiKey.OFFSET_COMMIT && request instanceof OffsetCommitRequest commit) {
-            commit.topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> offsets.put(
-                            call.partition(topic.name(), topic.topicId(), each.partitionIndex()),
-                            each.committedOffset())));
+            commit.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> offsets.put(
+                                    call.partition(topic.name(), topic.topicId(), each.partitionIndex()),
+                                    each.committedOffset())));
         } else if (call.api() == ApiKey.TXN_OFFSET_COMMIT && request instanceof TxnOffsetCommitRequest commit) {
-            commit.topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> offsets.put(
-                            call.partition(topic.name(), topic.topicId(), each.partitionIndex()),
-                            each.committedOffset())));
+            commit.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> offsets.put(
+                                    call.partition(topic.name(), topic.topicId(), each.partitionIndex()),
+                                    each.committedOffset())));
         }
         return offsets;
     }
@@ -159,19 +163,21 @@ final class CoordinatorBook {
             return;
         }
         if (call.api() == ApiKey.OFFSET_COMMIT && answer instanceof OffsetCommitResponse commit) {
-            commit.topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> onCommit(
-                            call,
-                            open,
-                            call.partition(topic.name(), topic.topicId(), each.partitionIndex()),
-                            each.errorCode())));
+            commit.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> onCommit(
+                                    call,
+                                    open,
+                                    call.partition(topic.name(), topic.topicId(), each.partitionIndex()),
+                                    each.errorCode())));
         } else if (call.api() == ApiKey.TXN_OFFSET_COMMIT && answer instanceof TxnOffsetCommitResponse commit) {
-            commit.topics().forEach(topic -> topic.partitions()
-                    .forEach(each -> onCommit(
-                            call,
-                            open,
-                            call.partition(topic.name(), topic.topicId(), each.partitionIndex()),
-                            each.errorCode())));
+            commit.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(each -> onCommit(
+                                    call,
+                                    open,
+                                    call.partition(topic.name(), topic.topicId(), each.partitionIndex()),
+                                    each.errorCode())));
         } else if (succeeds(call, open.owner(), answer) && open.onSuccess() != null) {
             add(call, open.onSuccess(), open.owner(), null);
         }

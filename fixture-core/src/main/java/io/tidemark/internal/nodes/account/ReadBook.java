@@ -47,11 +47,14 @@ final class ReadBook {
         if (!closesSession && call.client().advancedOn.equals(call.connection())) {
             call.client().advancedOn = List.of();
         }
-        request.topics().forEach(topic -> topic.partitions().forEach(wanted -> {
-            TopicPartition partition = call.partition(topic.topic(), topic.topicId(), wanted.partition());
-            call.client().fetchedLogs.onFetch(call.when(), partition, topic.topicId(), wanted.currentLeaderEpoch());
-            onFetch(call, partition, wanted.fetchOffset());
-        }));
+        request.topics()
+                .forEach(topic -> topic.partitions().forEach(wanted -> {
+                    TopicPartition partition = call.partition(topic.topic(), topic.topicId(), wanted.partition());
+                    call.client()
+                            .fetchedLogs
+                            .onFetch(call.when(), partition, topic.topicId(), wanted.currentLeaderEpoch());
+                    onFetch(call, partition, wanted.fetchOffset());
+                }));
     }
 
     private void onFetch(Call call, TopicPartition partition, long offset) {
@@ -78,38 +81,41 @@ final class ReadBook {
     void onAnswer(Call call, FetchResponse answer) {
         call.client().awaitsFetch = false;
         call.client().throttleMs = Math.max(call.client().throttleMs, answer.throttleTimeMs());
-        answer.responses().forEach(topic -> topic.partitions().forEach(data -> {
-            TopicPartition partition = call.partition(topic.topic(), topic.topicId(), data.partitionIndex());
-            List<Object> session = call.connection(partition);
-            Cursor cursor = cursors.get(session);
-            if (call.succeeds(partition, data.errorCode(), null)
-                    && cursor != null
-                    && data.records() instanceof BufferRecords last
-                    && last.sizeInBytes() > 0) {
-                long readable = call.client().isReadCommitted ? data.lastStableOffset() : data.highWatermark();
-                long end = last.sizeInBytes() < RecordBatch.HEADER_BYTES
-                        ? readable
-                        : new RecordBatch(last.toByteBuf(), 0).nextOffset();
-                deliveries.put(
-                        ++lastId,
-                        new Delivery(
-                                call.when(),
-                                call.client().id(),
-                                call.client().groupId,
-                                partition,
-                                cursor.offset(),
-                                end));
-                cursors.put(session, new Cursor(cursor.offset(), lastId));
-            }
-        }));
+        answer.responses()
+                .forEach(topic -> topic.partitions().forEach(data -> {
+                    TopicPartition partition = call.partition(topic.topic(), topic.topicId(), data.partitionIndex());
+                    List<Object> session = call.connection(partition);
+                    Cursor cursor = cursors.get(session);
+                    if (call.succeeds(partition, data.errorCode(), null)
+                            && cursor != null
+                            && data.records() instanceof BufferRecords last
+                            && last.sizeInBytes() > 0) {
+                        long readable = call.client().isReadCommitted ? data.lastStableOffset() : data.highWatermark();
+                        long end = last.sizeInBytes() < RecordBatch.HEADER_BYTES
+                                ? readable
+                                : new RecordBatch(last.toByteBuf(), 0).nextOffset();
+                        deliveries.put(
+                                ++lastId,
+                                new Delivery(
+                                        call.when(),
+                                        call.client().id(),
+                                        call.client().groupId,
+                                        partition,
+                                        cursor.offset(),
+                                        end));
+                        cursors.put(session, new Cursor(cursor.offset(), lastId));
+                    }
+                }));
     }
 
     void onRequest(Call call, ListOffsetsRequest request) {
-        request.topics().forEach(topic -> topic.partitions()
-                .forEach(wanted -> asked.put(
-                        new Reader(
-                                call.client().id(), call.partition(topic.name(), Uuid.ZERO, wanted.partitionIndex())),
-                        originOf(wanted.timestamp()))));
+        request.topics()
+                .forEach(topic -> topic.partitions()
+                        .forEach(wanted -> asked.put(
+                                new Reader(
+                                        call.client().id(),
+                                        call.partition(topic.name(), Uuid.ZERO, wanted.partitionIndex())),
+                                originOf(wanted.timestamp()))));
     }
 
     private static Origin originOf(long timestamp) {
@@ -120,28 +126,33 @@ final class ReadBook {
     }
 
     void onAnswer(Call call, ListOffsetsResponse answer) {
-        answer.topics().forEach(topic -> topic.partitions().forEach(result -> {
-            TopicPartition partition = call.partition(topic.name(), Uuid.ZERO, result.partitionIndex());
-            Origin origin = asked.remove(new Reader(call.client().id(), partition));
-            onLookup(call, partition, origin == null ? Origin.OWN : origin, result.offset(), result.errorCode());
-        }));
+        answer.topics()
+                .forEach(topic -> topic.partitions().forEach(result -> {
+                    TopicPartition partition = call.partition(topic.name(), Uuid.ZERO, result.partitionIndex());
+                    Origin origin = asked.remove(new Reader(call.client().id(), partition));
+                    onLookup(
+                            call, partition, origin == null ? Origin.OWN : origin, result.offset(), result.errorCode());
+                }));
     }
 
     void onAnswer(Call call, OffsetFetchResponse answer) {
-        answer.topics().forEach(topic -> topic.partitions()
-                .forEach(result -> onLookup(
-                        call,
-                        call.partition(topic.name(), Uuid.ZERO, result.partitionIndex()),
-                        Origin.COMMITTED,
-                        result.committedOffset(),
-                        result.errorCode())));
-        answer.groups().forEach(group -> group.topics().forEach(topic -> topic.partitions()
-                .forEach(result -> onLookup(
-                        call,
-                        call.partition(topic.name(), topic.topicId(), result.partitionIndex()),
-                        Origin.COMMITTED,
-                        result.committedOffset(),
-                        result.errorCode()))));
+        answer.topics()
+                .forEach(topic -> topic.partitions()
+                        .forEach(result -> onLookup(
+                                call,
+                                call.partition(topic.name(), Uuid.ZERO, result.partitionIndex()),
+                                Origin.COMMITTED,
+                                result.committedOffset(),
+                                result.errorCode())));
+        answer.groups()
+                .forEach(group -> group.topics()
+                        .forEach(topic -> topic.partitions()
+                                .forEach(result -> onLookup(
+                                        call,
+                                        call.partition(topic.name(), topic.topicId(), result.partitionIndex()),
+                                        Origin.COMMITTED,
+                                        result.committedOffset(),
+                                        result.errorCode()))));
     }
 
     private void onLookup(Call call, TopicPartition partition, Origin origin, long offset, short errorCode) {

@@ -56,8 +56,10 @@ public record RefusedWrite(Write write, Account account) {
 
     private boolean hasFirstRecord(Write later) {
         return isSameBatch(later)
-                || write.records().stream().limit(1).anyMatch(first -> later.records().stream()
-                        .anyMatch(record -> Arrays.equals(record.value(), first.value())));
+                || write.records().stream()
+                        .limit(1)
+                        .anyMatch(first -> later.records().stream()
+                                .anyMatch(record -> Arrays.equals(record.value(), first.value())));
     }
 
     private boolean namesTopic(Write later) {

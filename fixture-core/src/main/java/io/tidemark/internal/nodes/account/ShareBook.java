@@ -22,36 +22,47 @@ final class ShareBook {
 
     void add(Call call, ApiMessage message) {
         if (message instanceof ShareFetchRequest fetch) {
-            fetch.topics().forEach(topic -> topic.partitions().forEach(each -> {
-                TopicPartition partition = call.partition("", topic.topicId(), each.partitionIndex());
-                if (asked.get(partition) == null) {
-                    asked.put(partition, true);
-                    add(call, ShareStep.Type.ASKED, partition, 0, -1, 0);
-                }
-                each.acknowledgementBatches()
-                        .forEach(batch -> acknowledge(
-                                call, partition, batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
-            }));
+            fetch.topics()
+                    .forEach(topic -> topic.partitions().forEach(each -> {
+                        TopicPartition partition = call.partition("", topic.topicId(), each.partitionIndex());
+                        if (asked.get(partition) == null) {
+                            asked.put(partition, true);
+                            add(call, ShareStep.Type.ASKED, partition, 0, -1, 0);
+                        }
+                        each.acknowledgementBatches()
+                                .forEach(batch -> acknowledge(
+                                        call,
+                                        partition,
+                                        batch.firstOffset(),
+                                        batch.lastOffset(),
+                                        batch.acknowledgeTypes()));
+                    }));
         } else if (message instanceof ShareAcknowledgeRequest request) {
-            request.topics().forEach(topic -> topic.partitions().forEach(each -> {
-                TopicPartition partition = call.partition("", topic.topicId(), each.partitionIndex());
-                each.acknowledgementBatches()
-                        .forEach(batch -> acknowledge(
-                                call, partition, batch.firstOffset(), batch.lastOffset(), batch.acknowledgeTypes()));
-            }));
+            request.topics()
+                    .forEach(topic -> topic.partitions().forEach(each -> {
+                        TopicPartition partition = call.partition("", topic.topicId(), each.partitionIndex());
+                        each.acknowledgementBatches()
+                                .forEach(batch -> acknowledge(
+                                        call,
+                                        partition,
+                                        batch.firstOffset(),
+                                        batch.lastOffset(),
+                                        batch.acknowledgeTypes()));
+                    }));
         } else if (message instanceof ShareFetchResponse response) {
-            response.responses().forEach(topic -> topic.partitions().forEach(each -> {
-                TopicPartition partition = call.partition("", topic.topicId(), each.partitionIndex());
-                call.succeeds(partition, each.errorCode(), each.errorMessage());
-                each.acquiredRecords()
-                        .forEach(records -> add(
-                                call,
-                                ShareStep.Type.ACQUIRED,
-                                partition,
-                                records.firstOffset(),
-                                records.lastOffset(),
-                                records.deliveryCount()));
-            }));
+            response.responses()
+                    .forEach(topic -> topic.partitions().forEach(each -> {
+                        TopicPartition partition = call.partition("", topic.topicId(), each.partitionIndex());
+                        call.succeeds(partition, each.errorCode(), each.errorMessage());
+                        each.acquiredRecords()
+                                .forEach(records -> add(
+                                        call,
+                                        ShareStep.Type.ACQUIRED,
+                                        partition,
+                                        records.firstOffset(),
+                                        records.lastOffset(),
+                                        records.deliveryCount()));
+                    }));
         }
     }
 

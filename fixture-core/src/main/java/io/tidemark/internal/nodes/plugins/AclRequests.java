@@ -168,10 +168,12 @@ final class AclRequests {
         for (AclBinding binding : bindings) {
             AccessControlEntry entry = binding.entry();
             resources
-                    .computeIfAbsent(binding.pattern(), pattern -> new DescribeAclsResource()
-                            .setResourceType(pattern.resourceType().code())
-                            .setResourceName(pattern.name())
-                            .setPatternType(pattern.patternType().code()))
+                    .computeIfAbsent(
+                            binding.pattern(),
+                            pattern -> new DescribeAclsResource()
+                                    .setResourceType(pattern.resourceType().code())
+                                    .setResourceName(pattern.name())
+                                    .setPatternType(pattern.patternType().code()))
                     .acls()
                     .add(new AclDescription()
                             .setPrincipal(entry.principal())

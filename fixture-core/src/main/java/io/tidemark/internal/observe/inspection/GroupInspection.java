@@ -172,13 +172,14 @@ public final class GroupInspection {
     private static Found with(GroupDescription group, Node broker, OffsetFetchResponseGroup offsets) {
         SortedMap<String, Long> committed = new TreeMap<>();
         Map<String, Integer> leaderEpochs = new HashMap<>();
-        offsets.topics().forEach(topic -> topic.partitions().forEach(partition -> {
-            if (partition.committedOffset() >= 0) {
-                String name = topic.name() + "-" + partition.partitionIndex();
-                committed.put(name, partition.committedOffset());
-                leaderEpochs.put(name, partition.committedLeaderEpoch());
-            }
-        }));
+        offsets.topics()
+                .forEach(topic -> topic.partitions().forEach(partition -> {
+                    if (partition.committedOffset() >= 0) {
+                        String name = topic.name() + "-" + partition.partitionIndex();
+                        committed.put(name, partition.committedOffset());
+                        leaderEpochs.put(name, partition.committedLeaderEpoch());
+                    }
+                }));
         return new Found(
                 group.with(offsets.groupId(), broker.id(), committed),
                 group,
@@ -282,8 +283,9 @@ public final class GroupInspection {
         if (bytes.length < Short.BYTES) {
             return names;
         }
-        ConsumerProtocol.assignment(bytes).assignedPartitions().forEach(topic -> topic.partitions()
-                .forEach(number -> names.add(topic.topic() + "-" + number)));
+        ConsumerProtocol.assignment(bytes)
+                .assignedPartitions()
+                .forEach(topic -> topic.partitions().forEach(number -> names.add(topic.topic() + "-" + number)));
         return names;
     }
 }

@@ -190,8 +190,9 @@ record HeldWork(ClusterView view, ClusterControl control) {
     /** One request fetches all partitions of a leader, so each of them can hold up the others. */
     private boolean hasReadColdData(int leader) {
         return Objects.requireNonNull(view.metadata()).topics().values().stream()
-                .anyMatch(topic -> topic.partitions().keySet().stream().anyMatch(number -> control.disk(leader)
-                        .hasMet(DiskOperation.Kind.READ, topic.name() + "-" + number)));
+                .anyMatch(topic -> topic.partitions().keySet().stream()
+                        .anyMatch(number ->
+                                control.disk(leader).hasMet(DiskOperation.Kind.READ, topic.name() + "-" + number)));
     }
 
     private boolean learnsOfLeader(PartitionState partition, int brokerId) {

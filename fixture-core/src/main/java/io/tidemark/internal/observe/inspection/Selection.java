@@ -46,10 +46,13 @@ public record Selection(@Nullable String topic, int number, Function<ClusterView
 
     /** Selects partitions by names such as {@code orders-0}. */
     public static Selection named(Collection<String> names) {
-        return new Selection(null, -1, view -> names.stream()
-                .map(view::partitionNamed)
-                .filter(Objects::nonNull)
-                .toList());
+        return new Selection(
+                null,
+                -1,
+                view -> names.stream()
+                        .map(view::partitionNamed)
+                        .filter(Objects::nonNull)
+                        .toList());
     }
 
     /** Selects the partition of an internal topic that stores a group or a transactional id. */

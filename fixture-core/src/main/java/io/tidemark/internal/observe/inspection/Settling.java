@@ -122,9 +122,12 @@ public final class Settling {
 
     private ClusterView awaitReplication(ClusterView first, Selection selection) {
         Map<Leadership, Long> goals = new HashMap<>();
-        return awaitNone(first, () -> selection.viewOf(nodes), view -> selection.in(view).stream()
-                .filter(state -> isReplicating(state, view, goals))
-                .toList());
+        return awaitNone(
+                first,
+                () -> selection.viewOf(nodes),
+                view -> selection.in(view).stream()
+                        .filter(state -> isReplicating(state, view, goals))
+                        .toList());
     }
 
     /** @param goals the log end offset with which each leader was first seen */

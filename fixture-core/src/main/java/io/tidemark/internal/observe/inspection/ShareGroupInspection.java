@@ -59,9 +59,10 @@ public final class ShareGroupInspection {
         this.clientIds = group.members().stream()
                 .collect(Collectors.toMap(Member::memberId, Member::clientId, (one, other) -> one));
         this.deliveries = new HashMap<>();
-        nodes.brokers().forEach(broker -> CoordinatorRequests.command(
-                        broker, new InspectShareGroup(group.groupId(), false), TIMEOUT_MS)
-                .ifPresent(found -> found.forEach(each -> deliveries.put(each.partition(), each))));
+        nodes.brokers()
+                .forEach(broker -> CoordinatorRequests.command(
+                                broker, new InspectShareGroup(group.groupId(), false), TIMEOUT_MS)
+                        .ifPresent(found -> found.forEach(each -> deliveries.put(each.partition(), each))));
     }
 
     /** Returns those of the groups that a broker knows as share groups, by id. */

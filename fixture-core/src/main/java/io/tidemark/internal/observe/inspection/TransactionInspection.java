@@ -168,13 +168,14 @@ public final class TransactionInspection {
         DescribeProducersResponse response = ask(broker, request, DescribeProducersResponse.class);
         Map<String, List<ProducerState>> producers = new HashMap<>();
         if (response != null) {
-            response.topics().forEach(topic -> topic.partitions().stream()
-                    .filter(answer -> answer.errorCode() == ErrorCode.NONE.code())
-                    .forEach(answer -> producers.put(
-                            topic.name() + "-" + answer.partitionIndex(),
-                            answer.activeProducers().stream()
-                                    .map(TransactionInspection::producer)
-                                    .toList())));
+            response.topics()
+                    .forEach(topic -> topic.partitions().stream()
+                            .filter(answer -> answer.errorCode() == ErrorCode.NONE.code())
+                            .forEach(answer -> producers.put(
+                                    topic.name() + "-" + answer.partitionIndex(),
+                                    answer.activeProducers().stream()
+                                            .map(TransactionInspection::producer)
+                                            .toList())));
         }
         return producers;
     }

@@ -42,9 +42,10 @@ public final class UnfinishedWork {
         ClusterView before = nodes.view();
         Map<String, Long> ends = new HashMap<>();
         for (PartitionState partition : before.partitions()) {
-            partition.leader().ifPresent(leader -> partition
-                    .logEndOffset(leader)
-                    .ifPresent(end -> ends.put(partition.name(), end)));
+            partition
+                    .leader()
+                    .ifPresent(
+                            leader -> partition.logEndOffset(leader).ifPresent(end -> ends.put(partition.name(), end)));
         }
         long patienceMs = isFaulty(before) ? PATIENCE_WITH_FAULTS_MS : PATIENCE_MS;
         Wait.upTo(patienceMs, "replication and transaction markers")

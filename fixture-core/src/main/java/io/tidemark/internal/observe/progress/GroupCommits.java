@@ -46,9 +46,10 @@ final class GroupCommits {
     }
 
     private void add(String partition, long offset, long decidingOffset) {
-        history.committedAt(decidingOffset).ifPresent(nanos -> byPartition
-                .computeIfAbsent(partition, first -> new ArrayList<>())
-                .add(new Commit(nanos, offset)));
+        history.committedAt(decidingOffset)
+                .ifPresent(nanos -> byPartition
+                        .computeIfAbsent(partition, first -> new ArrayList<>())
+                        .add(new Commit(nanos, offset)));
     }
 
     /** Returns the commits for a partition such as {@code orders-0}, in chronological order. */

@@ -65,8 +65,9 @@ public final class ProcessingProof {
         this.before = nodes.view();
         this.allGroups = GroupSurvey.of(nodes);
         this.activities = QuietCheck.clients(nodes);
-        activities.values().forEach(broker -> broker.connections()
-                .forEach(connection -> connected.add(connection.clientId())));
+        activities
+                .values()
+                .forEach(broker -> broker.connections().forEach(connection -> connected.add(connection.clientId())));
         this.account = accounts.get();
         this.route = new Route(nodes, before, account, scope);
         this.steps = new Steps(scope, account, local, connected, route);

@@ -30,8 +30,9 @@ public final class ClusterTimeline {
 
     public static List<TimelineEvent> of(ClusterNodes nodes, FaultLog faultLog, ClusterJournal journal) {
         KeptEvents events = new KeptEvents();
-        events.read("the metadata log", () -> metadataOf(nodes, faultLog.forgottenOffset())
-                .forEach(events::add));
+        events.read(
+                "the metadata log",
+                () -> metadataOf(nodes, faultLog.forgottenOffset()).forEach(events::add));
         faultLog.addTo(events);
         add(journal.connections(), Kind.CONNECTION, events);
         add(journal.lines(), Kind.LOG, events);

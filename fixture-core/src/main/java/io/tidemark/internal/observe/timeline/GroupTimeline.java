@@ -137,12 +137,11 @@ public final class GroupTimeline {
         long next = commit.value(new OffsetCommitValue()).offset();
         String position = next + " of " + partition;
         TransactionOutcome outcome = record.transactionOutcome();
-        String text =
-                switch (outcome) {
-                    case OPEN -> "sent " + position + " to a transaction that is still open";
-                    case ABORTED -> "sent " + position + " to a transaction that was aborted";
-                    case PLAIN, COMMITTED -> "committed " + position;
-                };
+        String text = switch (outcome) {
+            case OPEN -> "sent " + position + " to a transaction that is still open";
+            case ABORTED -> "sent " + position + " to a transaction that was aborted";
+            case PLAIN, COMMITTED -> "committed " + position;
+        };
         boolean isCommitted = outcome == TransactionOutcome.PLAIN || outcome == TransactionOutcome.COMMITTED;
         return new TimelineEvent(
                 record.timestampMs(),

@@ -177,8 +177,9 @@ public final class Period {
         List<TransactionSnapshot> states = new ArrayList<>();
         for (PartitionState stored : Selection.storing(InternalTopics.TRANSACTION_STATE, first.transactionalId())
                 .in(to)) {
-            forEachNewRecord(stored.name(), record -> TransactionTimeline.changed(first, record)
-                    .ifPresent(states::add));
+            forEachNewRecord(
+                    stored.name(),
+                    record -> TransactionTimeline.changed(first, record).ifPresent(states::add));
         }
         return states;
     }

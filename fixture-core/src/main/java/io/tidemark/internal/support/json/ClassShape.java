@@ -259,7 +259,8 @@ final class ClassShape {
                 Stream.concat(deserializer.list("properties").stream(), deserializer.list("creatorProperties").stream())
                         .filter(property -> !property.test("isIgnorable"))
                         .map(property -> propertyOf(property, config))
-                        .filter(property -> property(property.names().getFirst()).isEmpty())
+                        .filter(property ->
+                                property(property.names().getFirst()).isEmpty())
                         .forEachOrdered(this::add);
                 if (deserializer.has("isCaseInsensitive") && deserializer.test("isCaseInsensitive")) {
                     byName = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);

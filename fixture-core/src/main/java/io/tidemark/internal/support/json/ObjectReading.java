@@ -62,7 +62,8 @@ public final class ObjectReading {
         List<Reader> found = new ArrayList<>();
         for (Object mapper : mappers) {
             found.addAll(readersOfSerializers.computeIfAbsent(
-                    mapper, first -> UserJackson.ofApplication(type, List.of(mapper), true).stream()
+                    mapper,
+                    first -> UserJackson.ofApplication(type, List.of(mapper), true).stream()
                             .map(own -> Reader.of(own, type))
                             .toList()));
         }

@@ -25,8 +25,9 @@ public final class ReplayNotice {
     }
 
     static Optional<String> of(Collection<StackTraceElement[]> stacks) {
-        return stacks.stream().flatMap(Stream::of).anyMatch(frame -> frame.getClassName()
-                        .startsWith("org.junit.platform."))
+        return stacks.stream()
+                        .flatMap(Stream::of)
+                        .anyMatch(frame -> frame.getClassName().startsWith("org.junit.platform."))
                 ? Optional.empty()
                 : Optional.of(NOTHING
                         + ", and cannot in this JVM: its tests run without the JUnit Platform, as with JUnit 4 or TestNG. "

@@ -38,24 +38,21 @@ public record ProtobufField(int number, WireType type, long value, ByteBuffer co
 
     private static Optional<ProtobufField> next(ByteBuffer in) {
         long tag = varint(in).orElse(0);
-        WireType type =
-                switch ((int) (tag & 7)) {
-                    case 0 -> WireType.VARINT;
-                    case 1 -> WireType.FIXED_64;
-                    case 2 -> WireType.LENGTH_DELIMITED;
-                    case 5 -> WireType.FIXED_32;
-                    default -> null;
-                };
+        WireType type = switch ((int) (tag & 7)) {
+            case 0 -> WireType.VARINT;
+            case 1 -> WireType.FIXED_64;
+            case 2 -> WireType.LENGTH_DELIMITED;
+            case 5 -> WireType.FIXED_32;
+            default -> null;
+        };
         if (type == null || tag < 8 || tag > Integer.MAX_VALUE) {
             return Optional.empty();
         }
-        OptionalLong value =
-                switch (type) {
-                    case VARINT, LENGTH_DELIMITED -> varint(in);
-                    case FIXED_64 -> in.remaining() < Long.BYTES ? OptionalLong.empty() : OptionalLong.of(in.getLong());
-                    case FIXED_32 ->
-                        in.remaining() < Integer.BYTES ? OptionalLong.empty() : OptionalLong.of(in.getInt());
-                };
+        OptionalLong value = switch (type) {
+            case VARINT, LENGTH_DELIMITED -> varint(in);
+            case FIXED_64 -> in.remaining() < Long.BYTES ? OptionalLong.empty() : OptionalLong.of(in.getLong());
+            case FIXED_32 -> in.remaining() < Integer.BYTES ? OptionalLong.empty() : OptionalLong.of(in.getInt());
+        };
         long length = type == WireType.LENGTH_DELIMITED ? value.orElse(0) : 0;
         if (value.isEmpty() || length < 0 || length > in.remaining()) {
             return Optional.empty();

@@ -73,8 +73,9 @@ class UploadedFilesIT {
         assertThat(Files.readString(folder.resolve("cluster.txt")))
                 .contains(OF_APPLICATION.replace("of the application", "hidden"));
         try (Cluster opened = recording.open(recording.length())) {
-            assertThat(opened.topic("state").committedRecords()).hasSize(7).noneMatch(record -> record.toString()
-                    .contains("canary"));
+            assertThat(opened.topic("state").committedRecords())
+                    .hasSize(7)
+                    .noneMatch(record -> record.toString().contains("canary"));
             assertThat(warningsOf(opened))
                     .satisfiesExactly(
                             text -> assertThat(text)
@@ -160,8 +161,9 @@ class UploadedFilesIT {
                     throw new ClusterException("The store refuses the login");
                 }))
                 .hasMessageContainingAll("The store refuses the login", "lacks the configs [rsm.config.token]");
-        try (Cluster opened = recording.open(recording.length(), builder -> builder.config("rsm.config.token", "canary")
-                .start())) {
+        try (Cluster opened = recording.open(
+                recording.length(),
+                builder -> builder.config("rsm.config.token", "canary").start())) {
             assertThat(warningsOf(opened)).isEmpty();
         }
     }

@@ -67,8 +67,10 @@ enum ClusterMistake implements Mistake {
     TOO_FEW_REPLICAS_IN_SYNC {
         @Override
         public void run(Scene scene, boolean isMade) throws Exception {
-            Cluster cluster = scene.start(builder -> builder.brokers(2).topic("orders", topic -> topic.replicas(0, 1, 2)
-                    .config("min.insync.replicas", isMade ? "2" : "1")));
+            Cluster cluster = scene.start(builder -> builder.brokers(2)
+                    .topic(
+                            "orders",
+                            topic -> topic.replicas(0, 1, 2).config("min.insync.replicas", isMade ? "2" : "1")));
             cluster.broker(2).stop();
             scene.orders().awaitIsr(PATIENCE, 1);
             cluster.awaitMetadata(PATIENCE);

@@ -136,10 +136,13 @@ class LinksIT {
                     },
                     () -> true);
         }
-        Steps.await("a stable group", () -> cluster.group("billing")
-                .snapshotIfPresent()
-                .filter(group -> group.members().size() == 2 && group.state().equals("Stable"))
-                .isPresent());
+        Steps.await(
+                "a stable group",
+                () -> cluster.group("billing")
+                        .snapshotIfPresent()
+                        .filter(group ->
+                                group.members().size() == 2 && group.state().equals("Stable"))
+                        .isPresent());
         write("orders", "book");
         Steps.await(
                 "the delivery", () -> !ClusterAccount.of(cluster).deliveries().isEmpty());
@@ -196,8 +199,9 @@ class LinksIT {
 
         assertThat(findingsOf(catchThrowable(() -> assertThat(List.of("pen")).contains("book")))
                         .lines())
-                .satisfiesExactly(first -> assertThat(first).contains("skipped book"), second -> assertThat(second)
-                        .contains("MESSAGE_TOO_LARGE"));
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("skipped book"),
+                        second -> assertThat(second).contains("MESSAGE_TOO_LARGE"));
     }
 
     @Test
@@ -343,10 +347,14 @@ class LinksIT {
                     return null;
                 },
                 () -> true);
-        Steps.pollUntil(scene.subscriber("billing-2"), "a stable group", () -> cluster.group("billing")
-                .snapshotIfPresent()
-                .filter(group -> group.members().size() == 2 && group.state().equals("Stable"))
-                .isPresent());
+        Steps.pollUntil(
+                scene.subscriber("billing-2"),
+                "a stable group",
+                () -> cluster.group("billing")
+                        .snapshotIfPresent()
+                        .filter(group ->
+                                group.members().size() == 2 && group.state().equals("Stable"))
+                        .isPresent());
 
         assertThat(findingsOf(new AssertionError("expected: <1> but was: <0>")))
                 .startsWith("  [billing-2] has no partition in group billing");

@@ -24,8 +24,9 @@ class ProvokedDeadLetterIT {
             Steps.send(shop, "5");
             shop.send(new ProducerRecord<>("bils", "20")).get();
             assertThat(findingsOf(scene))
-                    .satisfiesExactly(first -> assertThat(first).contains("[bils]"), second -> assertThat(second)
-                            .contains("poison was set aside"));
+                    .satisfiesExactly(
+                            first -> assertThat(first).contains("[bils]"),
+                            second -> assertThat(second).contains("poison was set aside"));
         }
     }
 

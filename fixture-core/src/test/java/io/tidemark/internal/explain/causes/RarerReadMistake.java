@@ -82,8 +82,9 @@ enum RarerReadMistake implements Mistake {
             try (Consumer<String, String> first = scene.subscriber("billing-1", "group.instance.id=a")) {
                 scene.readToEnd(first);
             }
-            await("it is disconnected", () -> !ClusterAccount.connected(scene.cluster())
-                    .contains("billing-1"));
+            await(
+                    "it is disconnected",
+                    () -> !ClusterAccount.connected(scene.cluster()).contains("billing-1"));
             send(scene.producer("shop"), "order-1");
             Consumer<String, String> second =
                     scene.subscriber("billing-2", "group.instance.id=" + (isMade ? "b" : "a"));

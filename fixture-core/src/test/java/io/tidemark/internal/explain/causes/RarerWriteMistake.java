@@ -28,8 +28,10 @@ enum RarerWriteMistake implements Mistake {
             Cluster cluster =
                     scene.start(builder -> builder.topic("orders", topic -> topic.config("max.message.bytes", "512")));
             sendAndForget(scene.producer("shop", "acks=0"), order("a".repeat(isMade ? 1024 : 1)));
-            await("the request has arrived", () -> ClusterAccount.of(cluster).writes().stream()
-                    .anyMatch(write -> write.clientId().equals("shop")));
+            await(
+                    "the request has arrived",
+                    () -> ClusterAccount.of(cluster).writes().stream()
+                            .anyMatch(write -> write.clientId().equals("shop")));
             expect(1, scene.orders().committedRecords());
         }
     },
@@ -87,9 +89,12 @@ enum RarerWriteMistake implements Mistake {
     UNCLEAN_ELECTION {
         @Override
         public void run(Scene scene, boolean isMade) throws Exception {
-            Cluster cluster = scene.start(builder -> builder.brokers(2).topic("orders", topic -> topic.replicas(0, 1, 2)
-                    .config("min.insync.replicas", "1")
-                    .config("unclean.leader.election.enable", "true")));
+            Cluster cluster = scene.start(builder -> builder.brokers(2)
+                    .topic(
+                            "orders",
+                            topic -> topic.replicas(0, 1, 2)
+                                    .config("min.insync.replicas", "1")
+                                    .config("unclean.leader.election.enable", "true")));
             cluster.broker(2).stop();
             send(scene.producer("shop"), "order-1");
             cluster.broker(1).kill();
@@ -119,9 +124,11 @@ enum RarerWriteMistake implements Mistake {
         @Override
         public void run(Scene scene, boolean isMade) throws Exception {
             Cluster cluster = scene.start(builder -> builder.config("log.cleaner.backoff.ms", "20")
-                    .topic("orders", topic -> topic.config("cleanup.policy", "compact")
-                            .config("segment.ms", "1000")
-                            .config("min.cleanable.dirty.ratio", "0")));
+                    .topic(
+                            "orders",
+                            topic -> topic.config("cleanup.policy", "compact")
+                                    .config("segment.ms", "1000")
+                                    .config("min.cleanable.dirty.ratio", "0")));
             Producer<String, String> shop = scene.producer("shop");
             for (int i = 1; i <= 3; i++) {
                 shop.send(new ProducerRecord<>(

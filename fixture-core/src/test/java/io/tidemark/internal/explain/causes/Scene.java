@@ -93,9 +93,10 @@ final class Scene implements AutoCloseable {
                 Steps.sendAndForget(producer, new ProducerRecord<>("samples", "good-" + i));
                 Steps.read(listener, 1);
             }
-            pollUntil(listener, "the next fetch", () -> ClusterAccount.of(cluster())
-                    .positions()
-                    .containsValue(7L));
+            pollUntil(
+                    listener,
+                    "the next fetch",
+                    () -> ClusterAccount.of(cluster()).positions().containsValue(7L));
         }
     }
 

@@ -138,8 +138,9 @@ class ShareCausesIT {
             ShareConsumer<String, String> worker, ConsumerRecord<String, String> order, AcknowledgeType type) {
         worker.acknowledge(order, type);
         worker.commitSync();
-        Steps.await("the end of the delivery", () -> state().filter(state -> state.startOffset() == 1)
-                .isPresent());
+        Steps.await(
+                "the end of the delivery",
+                () -> state().filter(state -> state.startOffset() == 1).isPresent());
     }
 
     private Optional<SharePartitionState> state() {

@@ -34,9 +34,10 @@ class SilenceIT {
     void startAConsumerWhoseFetchWaits() {
         cluster = scene.start(builder -> builder.topic("orders").topic("bills"));
         billing = scene.subscriber("billing-1", "fetch.max.wait.ms=25000");
-        Steps.pollUntil(billing, "a fetch", () -> !ClusterAccount.of(cluster)
-                .positions()
-                .isEmpty());
+        Steps.pollUntil(
+                billing,
+                "a fetch",
+                () -> !ClusterAccount.of(cluster).positions().isEmpty());
     }
 
     @AfterEach

@@ -47,8 +47,9 @@ class LogSummaryIT {
 
             LogSummary summary = LogSummary.of(state, log, false, offsets, 5 * HeapBudget.sizeOf(all.get(599)));
 
-            assertThat(summary.lags()).hasSize(90).allSatisfy((offset, lag) -> assertThat(lag)
-                    .isEqualTo(state.lag(all, offset)));
+            assertThat(summary.lags())
+                    .hasSize(90)
+                    .allSatisfy((offset, lag) -> assertThat(lag).isEqualTo(state.lag(all, offset)));
             assertThat(summary.log().records()).isEqualTo(all.subList(595, 600));
             assertThat(copies).hasValueLessThanOrEqualTo(128);
         }

@@ -138,8 +138,9 @@ class LivePageIT {
         try (ShareConsumer<String, String> worker =
                 cluster.clients().shareConsumer(String.class, String.class, Map.of("group.id", "workers"))) {
             worker.subscribe(List.of("orders"));
-            await("the worker has the job").pollInSameThread().until(() -> !worker.poll(Duration.ofMillis(100))
-                    .isEmpty());
+            await("the worker has the job")
+                    .pollInSameThread()
+                    .until(() -> !worker.poll(Duration.ofMillis(100)).isEmpty());
 
             assertThat(get("view")).contains("<th>start offset</th>", "orders-0</td><td>0</td><td>1</td></tr>");
         }

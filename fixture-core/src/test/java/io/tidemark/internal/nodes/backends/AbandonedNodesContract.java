@@ -90,9 +90,11 @@ public abstract class AbandonedNodesContract {
         try (Cluster next =
                 Cluster.builder().backend(BackendType.IN_JVM).directory(folder).start()) {
             String own = String.valueOf(next.directory().getFileName());
-            await("the deletion of the folder").atMost(30, TimeUnit.SECONDS).untilAsserted(() -> assertThat(folder)
-                    .isDirectoryNotContaining(
-                            file -> !String.valueOf(file.getFileName()).startsWith(own)));
+            await("the deletion of the folder")
+                    .atMost(30, TimeUnit.SECONDS)
+                    .untilAsserted(() -> assertThat(folder)
+                            .isDirectoryNotContaining(
+                                    file -> !String.valueOf(file.getFileName()).startsWith(own)));
         }
     }
 

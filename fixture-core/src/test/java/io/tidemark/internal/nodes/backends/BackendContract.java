@@ -236,10 +236,12 @@ abstract class BackendContract {
         long offset = produce().baseOffset();
 
         assertThat(reported()).contains(new ClientConnected(ExactRequest.CLIENT_ID));
-        await("replica").atMost(TIMEOUT_MS, TimeUnit.MILLISECONDS).until(() -> reports.events.stream()
-                .anyMatch(event -> event instanceof ReplicaChanged change
-                        && change.partition().equals(new TopicPartition("orders", 0))
-                        && change.logEndOffset() == offset + 1));
+        await("replica")
+                .atMost(TIMEOUT_MS, TimeUnit.MILLISECONDS)
+                .until(() -> reports.events.stream()
+                        .anyMatch(event -> event instanceof ReplicaChanged change
+                                && change.partition().equals(new TopicPartition("orders", 0))
+                                && change.logEndOffset() == offset + 1));
     }
 
     @Test

@@ -56,9 +56,11 @@ public abstract class SecurityContract {
             assertThatThrownBy(() -> send(cluster, cluster.clientConfig("audit")))
                     .hasRootCauseInstanceOf(TopicAuthorizationException.class);
             // The refusals of Apache Kafka come from its output, which can arrive after its answer.
-            await("the refusal").atMost(30, SECONDS).untilAsserted(() -> assertThat(
-                            Evidence.of(cluster, "test", null).findings())
-                    .contains("User:audit at", "may not DESCRIBE topic orders"));
+            await("the refusal")
+                    .atMost(30, SECONDS)
+                    .untilAsserted(
+                            () -> assertThat(Evidence.of(cluster, "test", null).findings())
+                                    .contains("User:audit at", "may not DESCRIBE topic orders"));
 
             cluster.access().allow("audit", AclOperation.WRITE).onTopic("orders");
             send(cluster, cluster.clientConfig("audit"));

@@ -96,8 +96,10 @@ class ClusterJournalTest {
         journal.add(1, new MetricsPushed("shop", ByteBuffer.wrap(new byte[] {10, 99, 1})));
 
         assertThat(journal.metrics("shop")).isEmpty();
-        assertThat(journal.lines()).singleElement().satisfies(line -> assertThat(line.text())
-                .contains("client shop has pushed metrics that cannot be read"));
+        assertThat(journal.lines())
+                .singleElement()
+                .satisfies(
+                        line -> assertThat(line.text()).contains("client shop has pushed metrics that cannot be read"));
     }
 
     @Test
@@ -156,8 +158,9 @@ class ClusterJournalTest {
             watch(1).onChanged(partition("orders", number), true, 1, 1, 1);
         }
 
-        assertThat(journal.histories()).hasSize(300).allSatisfy(history -> assertThat(history.topic())
-                .isEqualTo("orders"));
+        assertThat(journal.histories())
+                .hasSize(300)
+                .allSatisfy(history -> assertThat(history.topic()).isEqualTo("orders"));
     }
 
     @Test

@@ -57,9 +57,11 @@ abstract class PluginContract {
                         FirstPartitionAssignor.class.getName()
                                 + ",org.apache.kafka.coordinator.group.assignor.RangeAssignor")
                 .config("group.share.assignors", FirstPartitionAssignor.class.getName())
-                .topic("orders", topic -> topic.partitions(2)
-                        .config("segment.ms", "60000")
-                        .config("flush.ms", "7"))
+                .topic(
+                        "orders",
+                        topic -> topic.partitions(2)
+                                .config("segment.ms", "60000")
+                                .config("flush.ms", "7"))
                 .start();
         admin = cluster.clients().admin();
     }

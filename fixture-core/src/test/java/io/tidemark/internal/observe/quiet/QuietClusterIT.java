@@ -130,9 +130,10 @@ class QuietClusterIT {
                 .consumer(String.class, String.class, Map.of("group.id", topic, "enable.auto.commit", "false"))) {
             consumer.subscribe(List.of(topic));
             pollUntilFirst(consumer);
-            assertThat(cluster.unfinishedWork()).anySatisfy(open -> assertThat(open)
-                    .startsWith(
-                            "group " + topic + " has not finished 1 record of " + topic + "-0, where it has never"));
+            assertThat(cluster.unfinishedWork())
+                    .anySatisfy(open -> assertThat(open)
+                            .startsWith("group " + topic + " has not finished 1 record of " + topic
+                                    + "-0, where it has never"));
 
             consumer.commitSync();
             assertThat(cluster).eventually(SOON).isQuiet();
@@ -231,8 +232,9 @@ class QuietClusterIT {
             worker.subscribe(List.of(topic));
             ConsumerRecords<String, String> jobs = worker.poll(SOON);
             assertThat(jobs.count()).isEqualTo(1);
-            assertThat(cluster.unfinishedWork()).anySatisfy(open -> assertThat(open)
-                    .startsWith("group " + topic + " has not finished 1 record of " + topic + "-0"));
+            assertThat(cluster.unfinishedWork())
+                    .anySatisfy(open -> assertThat(open)
+                            .startsWith("group " + topic + " has not finished 1 record of " + topic + "-0"));
 
             for (ConsumerRecord<String, String> job : jobs) {
                 worker.acknowledge(job, AcknowledgeType.ACCEPT);

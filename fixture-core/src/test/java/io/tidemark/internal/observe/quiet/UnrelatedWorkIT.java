@@ -173,8 +173,9 @@ class UnrelatedWorkIT {
 
             CompletableFuture<?> first =
                     CompletableFuture.runAsync(() -> shop.bills().hasRecords(1));
-            await("the wait for the mailer").atMost(LONG).until(() -> !waits.of(List.of("orders"), "bills")
-                    .isEmpty());
+            await("the wait for the mailer")
+                    .atMost(LONG)
+                    .until(() -> !waits.of(List.of("orders"), "bills").isEmpty());
             shop.write("audit");
             mailer.commitSync();
             assertThat(first).succeedsWithin(LONG);

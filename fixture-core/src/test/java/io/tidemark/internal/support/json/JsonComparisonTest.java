@@ -255,8 +255,9 @@ class JsonComparisonTest {
     @ParameterizedTest
     @EnumSource
     void tenTimesTheValuesTakeAboutTenTimesTheSteps(Many many) throws Exception {
-        assertThat(steps(many, 2_000)).zipSatisfy(steps(many, 200), (large, small) -> assertThat(large)
-                .isBetween(5 * small, 12 * small));
+        assertThat(steps(many, 2_000))
+                .zipSatisfy(
+                        steps(many, 200), (large, small) -> assertThat(large).isBetween(5 * small, 12 * small));
     }
 
     /** Counts for each matching, with the values as records and as the elements of one array. */

@@ -87,8 +87,9 @@ final class CachedContexts {
         Map<?, ?> found = cache();
         found.values()
                 .removeIf(cached -> !(cached instanceof ConfigurableApplicationContext context && which.test(context)));
-        found.keySet().forEach(key -> new DefaultCacheAwareContextLoaderDelegate()
-                .closeContext((MergedContextConfiguration) key, HierarchyMode.CURRENT_LEVEL));
+        found.keySet()
+                .forEach(key -> new DefaultCacheAwareContextLoaderDelegate()
+                        .closeContext((MergedContextConfiguration) key, HierarchyMode.CURRENT_LEVEL));
         return !found.isEmpty();
     }
 

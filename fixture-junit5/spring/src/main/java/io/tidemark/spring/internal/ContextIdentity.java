@@ -57,9 +57,11 @@ public record ContextIdentity(Map<String, String> beans, List<String> profiles, 
             if (source instanceof EnumerablePropertySource<?> named) {
                 Stream.of(named.getPropertyNames())
                         .filter(name -> !name.matches(".*[.-]port"))
-                        .forEach(name -> properties.computeIfAbsent(name, first -> LOCAL_PORT
-                                .matcher(String.valueOf(named.getProperty(name)))
-                                .replaceAll("$1")));
+                        .forEach(name -> properties.computeIfAbsent(
+                                name,
+                                first -> LOCAL_PORT
+                                        .matcher(String.valueOf(named.getProperty(name)))
+                                        .replaceAll("$1")));
             }
         }
         return properties;

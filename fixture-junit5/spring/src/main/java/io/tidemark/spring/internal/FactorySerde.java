@@ -52,14 +52,19 @@ record FactorySerde(Object setting, Map<String, Object> config, Class<?> declare
 
     static List<FactorySerde> ofConsumers(ConfigurableApplicationContext context, boolean isKey, Beans beans) {
         String part = isKey ? "key" : "value";
-        return of(context, beans, "ConsumerFactory", isKey, (factory, config) -> Stream.of(
-                        ByName.read(factory, isKey ? "getKeyDeserializer" : "getValueDeserializer"),
-                        config.get("spring.deserializer." + part + ".delegate.class"),
-                        config.get(part + ".deserializer"))
-                .filter(Objects::nonNull)
-                .map(one -> one.getClass().getSimpleName().equals("ErrorHandlingDeserializer")
-                        ? Objects.requireNonNullElse(ByName.field(one, "delegate"), one)
-                        : one));
+        return of(
+                context,
+                beans,
+                "ConsumerFactory",
+                isKey,
+                (factory, config) -> Stream.of(
+                                ByName.read(factory, isKey ? "getKeyDeserializer" : "getValueDeserializer"),
+                                config.get("spring.deserializer." + part + ".delegate.class"),
+                                config.get(part + ".deserializer"))
+                        .filter(Objects::nonNull)
+                        .map(one -> one.getClass().getSimpleName().equals("ErrorHandlingDeserializer")
+                                ? Objects.requireNonNullElse(ByName.field(one, "delegate"), one)
+                                : one));
     }
 
     /** Finds the factories by the names of their beans. */

@@ -173,8 +173,9 @@ final class LeftClients implements BeanPostProcessor {
 
     /** A loop that catches all exceptions would spin on a closed consumer, so one that may be in use is only woken up. */
     private static void end(KafkaConsumer<?, ?> consumer, Class<?> holder) {
-        if (Thread.getAllStackTraces().values().stream().flatMap(Stream::of).anyMatch(frame -> frame.getClassName()
-                .startsWith(holder.getName()))) {
+        if (Thread.getAllStackTraces().values().stream()
+                .flatMap(Stream::of)
+                .anyMatch(frame -> frame.getClassName().startsWith(holder.getName()))) {
             consumer.wakeup();
             return;
         }

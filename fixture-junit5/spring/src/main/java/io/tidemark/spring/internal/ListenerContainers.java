@@ -22,16 +22,17 @@ record ListenerContainers(ConfigurableApplicationContext context) {
     /** Returns the listener of each running consumer. */
     Map<String, Listener> byClientId() {
         Map<String, Listener> listeners = new HashMap<>();
-        ofListeners().forEach(parent -> childrenOf(parent).forEach(child -> {
-            // The field is missing while a container is stopped, and in that of a share group.
-            if (ByName.fieldAt(child, "listenerConsumer", "autoCommit") instanceof Boolean isAutomatic) {
-                AckMode mode = child.getContainerProperties().getAckMode();
-                Listener listener = new Listener(
-                        String.valueOf(parent.getListenerId()),
-                        isAutomatic || mode == AckMode.TIME || mode == AckMode.COUNT_TIME);
-                child.metrics().keySet().forEach(clientId -> listeners.put(clientId, listener));
-            }
-        }));
+        ofListeners()
+                .forEach(parent -> childrenOf(parent).forEach(child -> {
+                    // The field is missing while a container is stopped, and in that of a share group.
+                    if (ByName.fieldAt(child, "listenerConsumer", "autoCommit") instanceof Boolean isAutomatic) {
+                        AckMode mode = child.getContainerProperties().getAckMode();
+                        Listener listener = new Listener(
+                                String.valueOf(parent.getListenerId()),
+                                isAutomatic || mode == AckMode.TIME || mode == AckMode.COUNT_TIME);
+                        child.metrics().keySet().forEach(clientId -> listeners.put(clientId, listener));
+                    }
+                }));
         return listeners;
     }
 

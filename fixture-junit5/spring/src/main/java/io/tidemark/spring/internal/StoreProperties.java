@@ -160,8 +160,9 @@ final class StoreProperties {
         Map<String, String> config = cluster.clientConfig();
         return config.containsKey("ssl.truststore.location")
                 && "PEM".equals(config.get("ssl.truststore.type"))
-                && CLIENTS.stream().noneMatch(client -> PASSWORDS.stream()
-                        .anyMatch(name -> isSet("spring.kafka." + client + name)));
+                && CLIENTS.stream()
+                        .noneMatch(
+                                client -> PASSWORDS.stream().anyMatch(name -> isSet("spring.kafka." + client + name)));
     }
 
     /** An empty value is how a test turns off a property of the application. */

@@ -85,8 +85,9 @@ class InstanceEndIT {
 
             process.end(false, context::close);
 
-            await("the end of the clients").until(() -> Thread.getAllStackTraces().keySet().stream()
-                    .noneMatch(thread -> thread.getName().contains("left-open")));
+            await("the end of the clients")
+                    .until(() -> Thread.getAllStackTraces().keySet().stream()
+                            .noneMatch(thread -> thread.getName().contains("left-open")));
             assertThatThrownBy(consumer::assignment).hasMessageContaining("closed");
             assertThat(shared.send(new ProducerRecord<>("orders", "2")).get().offset())
                     .isZero();

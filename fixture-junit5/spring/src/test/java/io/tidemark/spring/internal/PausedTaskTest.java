@@ -95,8 +95,9 @@ class PausedTaskTest {
         for (int i = 0; i < 2; i++) {
             pause(() -> assertThat(delaysSeconds()).isEmpty());
 
-            assertThat(delaysSeconds()).hasSize(6).allSatisfy(delay -> assertThat(delay)
-                    .isBetween(3_400L, 3_600L));
+            assertThat(delaysSeconds())
+                    .hasSize(6)
+                    .allSatisfy(delay -> assertThat(delay).isBetween(3_400L, 3_600L));
             assertThat(runs).hasValue(5);
         }
     }

@@ -70,9 +70,10 @@ class RetriedRecordsIT {
             throws Exception {
         producer.send(new ProducerRecord<>("orders", "order-1"));
 
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(findingsOf(cluster))
-                .startsWith("  The listener of group billing has failed at offset 0 of orders-0")
-                .contains("no database for order-1, in RetriedRecordsIT$Shop.onOrder("));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(findingsOf(cluster))
+                        .startsWith("  The listener of group billing has failed at offset 0 of orders-0")
+                        .contains("no database for order-1, in RetriedRecordsIT$Shop.onOrder("));
 
         shop.hasDatabase = true;
         Acknowledgment acknowledgment = shop.stored.get(1, TimeUnit.MINUTES);
@@ -89,10 +90,11 @@ class RetriedRecordsIT {
     void theExceptionOfABatchIsQuotedOnlyWhileItIsRetried(Cluster cluster, Producer<String, String> producer) {
         producer.send(new ProducerRecord<>("refunds", "refund-1"));
 
-        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(findingsOf(cluster))
-                .startsWith(
-                        "  The listener of group refunding has failed at a batch of 1 record from offset 0 of refunds-0")
-                .contains("no bank for [refund-1], in RetriedRecordsIT$Shop.onRefunds("));
+        await().atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(findingsOf(cluster))
+                        .startsWith(
+                                "  The listener of group refunding has failed at a batch of 1 record from offset 0 of refunds-0")
+                        .contains("no bank for [refund-1], in RetriedRecordsIT$Shop.onRefunds("));
 
         shop.hasBank = true;
         assertThat(cluster.group("refunding")).eventually().hasCommitted("refunds", 0, 1);

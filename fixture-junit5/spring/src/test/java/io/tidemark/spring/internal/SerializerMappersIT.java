@@ -143,8 +143,9 @@ class SerializerMappersIT {
 
         template.send(bills.name(), SENT, SENT).get();
 
-        assertThat(bills).records(Bill.class, Bill.class).satisfy(all -> all.flatExtracting("key", "value")
-                .containsExactly(SENT, SENT));
+        assertThat(bills)
+                .records(Bill.class, Bill.class)
+                .satisfy(all -> all.flatExtracting("key", "value").containsExactly(SENT, SENT));
     }
 
     @Test
@@ -178,8 +179,9 @@ class SerializerMappersIT {
 
         template.send(bills.name(), SENT).get();
 
-        assertThat(bills).records(String.class, View.class).satisfy(all -> all.extracting("value")
-                .containsExactly(new View(SENT.due())));
+        assertThat(bills)
+                .records(String.class, View.class)
+                .satisfy(all -> all.extracting("value").containsExactly(new View(SENT.due())));
     }
 
     private void assertSentValues(int count) {

@@ -52,8 +52,9 @@ class WiringIT extends TwoClusters {
     void killEndsAListenerInItsBackOff() {
         Pipeline pipeline = started(SpringBootPipeline.of(LongBackOff.class));
         try {
-            await("the back-off").atMost(Duration.ofMinutes(1)).until(() -> listeners()
-                    .anyMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING));
+            await("the back-off")
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> listeners().anyMatch(thread -> thread.getState() == Thread.State.TIMED_WAITING));
         } finally {
             pipeline.kill();
         }

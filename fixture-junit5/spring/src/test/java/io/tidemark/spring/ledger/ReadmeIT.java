@@ -89,8 +89,9 @@ class ReadmeIT {
                     .map(line -> withoutNumbers(line.strip().replaceFirst("(?<=crashes) .*", "")))
                     .toList();
 
-            assertThatThrownBy(test::proceed).satisfies(failure -> assertThat(withoutNumbers(failure.getMessage()))
-                    .contains(findings));
+            assertThatThrownBy(test::proceed)
+                    .satisfies(failure ->
+                            assertThat(withoutNumbers(failure.getMessage())).contains(findings));
             assertThat(findings).isNotEmpty();
         }
     }

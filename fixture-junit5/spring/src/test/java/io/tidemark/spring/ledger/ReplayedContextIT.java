@@ -66,9 +66,10 @@ class ReplayedContextIT {
     }
 
     private static void awaitRows(JdbcTemplate jdbc, String query, String... rows) {
-        await(query).atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(
-                        jdbc.queryForList(query, String.class))
-                .containsExactly(rows));
+        await(query)
+                .atMost(Duration.ofSeconds(60))
+                .untilAsserted(
+                        () -> assertThat(jdbc.queryForList(query, String.class)).containsExactly(rows));
     }
 
     static class EndlessRetries {
@@ -300,13 +301,15 @@ class ReplayedContextIT {
     @Test
     @Tag("long")
     void whatTheApplicationSendsWithTheSameTemplateIsNoInput() {
-        assertThat(failuresOf(run(SharedTemplate.class))).singleElement().satisfies(failure -> assertThat(failure)
-                .hasMessageContainingAll(
-                        "SharedTemplate.pays: 1 record to orders, ",
-                        "table payment  exactly once",
-                        "topic checked  at least once")
-                .hasMessageNotContainingAny("to checked, ", "NOT SEEN", "not replayed")
-                .hasMessageEndingWith("atLeastOnce = \"checked\""));
+        assertThat(failuresOf(run(SharedTemplate.class)))
+                .singleElement()
+                .satisfies(failure -> assertThat(failure)
+                        .hasMessageContainingAll(
+                                "SharedTemplate.pays: 1 record to orders, ",
+                                "table payment  exactly once",
+                                "topic checked  at least once")
+                        .hasMessageNotContainingAny("to checked, ", "NOT SEEN", "not replayed")
+                        .hasMessageEndingWith("atLeastOnce = \"checked\""));
     }
 
     /** Counts the orders of each customer in a store, in a folder that it names itself. */

@@ -66,9 +66,10 @@ class SameGuaranteesIT {
             cluster.clients().producer(String.class, String.class).send(new ProducerRecord<>("orders", "order-1"));
 
             assertThat(cluster.group("shop")).eventually().hasCommitted("orders", 0, 1);
-            await("all bills are sent").atMost(Duration.ofSeconds(60)).until(() -> jdbc.queryForList(
-                            "select * from outbox where not sent")
-                    .isEmpty());
+            await("all bills are sent")
+                    .atMost(Duration.ofSeconds(60))
+                    .until(() -> jdbc.queryForList("select * from outbox where not sent")
+                            .isEmpty());
         }
     }
 
@@ -174,9 +175,10 @@ class SameGuaranteesIT {
                 Duration.ofSeconds(30),
                 Map.of("account", CHANGED, "outbox", EXACTLY_ONCE, "bills", AT_LEAST_ONCE));
 
-        assertThat(runs).allSatisfy(run -> assertThat(run.text())
-                .contains("balance is 60 instead of 30")
-                .doesNotContain("Tidemark has waited"));
+        assertThat(runs)
+                .allSatisfy(run -> assertThat(run.text())
+                        .contains("balance is 60 instead of 30")
+                        .doesNotContain("Tidemark has waited"));
     }
 
     private List<ShopReplay> assertGuarantees(Class<?> test, Duration patience, Map<String, Guarantee> truth)

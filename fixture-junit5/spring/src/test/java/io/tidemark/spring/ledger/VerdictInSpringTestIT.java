@@ -234,8 +234,10 @@ class VerdictInSpringTestIT {
 
     private void pay(Producer<String, String> producer, String order) {
         producer.send(new ProducerRecord<>("orders", order));
-        await("the payment").atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(
-                        jdbc.queryForList("select price from payment where id = ?", String.class, order))
-                .containsExactly("30 EUR standard"));
+        await("the payment")
+                .atMost(Duration.ofMinutes(1))
+                .untilAsserted(() -> assertThat(
+                                jdbc.queryForList("select price from payment where id = ?", String.class, order))
+                        .containsExactly("30 EUR standard"));
     }
 }

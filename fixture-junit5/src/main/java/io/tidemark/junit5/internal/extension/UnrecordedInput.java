@@ -55,8 +55,9 @@ final class UnrecordedInput {
         List<Delivery> deliveries = account.deliveries().stream()
                 .filter(delivery -> isInTest(delivery.when()) && !FixtureClients.includes(delivery.clientId()))
                 .toList();
-        return account.writes().stream().filter(write -> isInTest(write.when())).anyMatch(write -> deliveries.stream()
-                .anyMatch(delivery -> isInput(write, delivery)));
+        return account.writes().stream()
+                .filter(write -> isInTest(write.when()))
+                .anyMatch(write -> deliveries.stream().anyMatch(delivery -> isInput(write, delivery)));
     }
 
     /** What an application writes at its start and reads back without a group is its state, as in the topics of Kafka Connect. */

@@ -26,18 +26,23 @@ class ClassFilesTest {
         ClassHierarchyResolver parents =
                 ClassHierarchyResolver.of(List.of(), Map.of(first, CD_Object, second, CD_Object));
         return ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(parents))
-                .build(ClassDesc.of("Library"), type -> type.withVersion(version, 0)
-                        .withMethodBody(
-                                "run",
-                                MethodTypeDesc.of(CD_int, CD_int),
-                                ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC,
-                                code -> {
-                                    Label end = code.newLabel();
-                                    code.aconst_null().checkcast(first);
-                                    code.iload(0).ifeq(end);
-                                    code.checkcast(second);
-                                    code.labelBinding(end).pop().iconst_1().ireturn();
-                                }));
+                .build(
+                        ClassDesc.of("Library"),
+                        type -> type.withVersion(version, 0)
+                                .withMethodBody(
+                                        "run",
+                                        MethodTypeDesc.of(CD_int, CD_int),
+                                        ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC,
+                                        code -> {
+                                            Label end = code.newLabel();
+                                            code.aconst_null().checkcast(first);
+                                            code.iload(0).ifeq(end);
+                                            code.checkcast(second);
+                                            code.labelBinding(end)
+                                                    .pop()
+                                                    .iconst_1()
+                                                    .ireturn();
+                                        }));
     }
 
     /** Moves all instructions, and needs a higher stack. */

@@ -205,9 +205,10 @@ class PlantedSecretsIT {
     }
 
     private static void assertClean(String... outputs) {
-        assertThat(outputs).allSatisfy(output -> assertThat(output)
-                .containsSubsequence("before ", "hidden", " behind")
-                .doesNotContain(MARK));
+        assertThat(outputs)
+                .allSatisfy(output -> assertThat(output)
+                        .containsSubsequence("before ", "hidden", " behind")
+                        .doesNotContain(MARK));
     }
 
     private String planted() {

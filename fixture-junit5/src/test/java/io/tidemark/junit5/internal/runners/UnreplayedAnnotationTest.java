@@ -28,7 +28,9 @@ class UnreplayedAnnotationTest {
         testNg.run();
 
         assertThat(results.getPassedTests()).hasSize(1);
-        assertThat(results.getFailedTests()).singleElement().satisfies(result -> assertThat(result.getThrowable())
-                .hasMessageStartingWith("@Replay works only in a test of JUnit Jupiter"));
+        assertThat(results.getFailedTests())
+                .singleElement()
+                .satisfies(result -> assertThat(result.getThrowable())
+                        .hasMessageStartingWith("@Replay works only in a test of JUnit Jupiter"));
     }
 }

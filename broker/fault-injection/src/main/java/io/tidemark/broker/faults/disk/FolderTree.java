@@ -170,13 +170,12 @@ final class FolderTree<C extends Content> {
         int fate = random.nextInt(4);
         int kept = random.nextInt(unforced.size() + 1);
         for (int i = 0; i < unforced.size(); i++) {
-            boolean survives =
-                    switch (fate) {
-                        case 0 -> false;
-                        case 1 -> true;
-                        case 2 -> i < kept;
-                        default -> random.nextBoolean();
-                    };
+            boolean survives = switch (fate) {
+                case 0 -> false;
+                case 1 -> true;
+                case 2 -> i < kept;
+                default -> random.nextBoolean();
+            };
             if (survives) {
                 unforced.get(i).makeDurable();
             }

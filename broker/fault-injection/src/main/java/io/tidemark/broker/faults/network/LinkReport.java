@@ -97,8 +97,9 @@ final class LinkReport {
             ResponseFrames.readHeader(in, request.apiKey(), request.version());
             ApiMessage body = ResponseFrames.readBody(in, request.apiKey(), request.version());
             if (body instanceof FetchResponse fetch) {
-                fetch.responses().forEach(topic -> topic.partitions()
-                        .forEach(data -> data.setRecords(lastHeader(data.records()))));
+                fetch.responses()
+                        .forEach(topic ->
+                                topic.partitions().forEach(data -> data.setRecords(lastHeader(data.records()))));
             } else if (isShared && body instanceof ShareFetchResponse fetch) {
                 fetch.responses()
                         .forEach(topic -> topic.partitions().forEach(data -> data.setRecords(BufferRecords.EMPTY)));

@@ -57,8 +57,9 @@ final class ReadPrinter {
 
     /** Returns whether the encoding of any field depends on the version. */
     static boolean needsFlexible(StructModel struct) {
-        return struct.fields().stream().anyMatch(field -> Conditions.isFlexible(field, struct.flexibleVersions())
-                .equals("flexible"));
+        return struct.fields().stream()
+                .anyMatch(field ->
+                        Conditions.isFlexible(field, struct.flexibleVersions()).equals("flexible"));
     }
 
     private void addField(CodeBlock.Builder body, FieldModel field) {

@@ -63,7 +63,9 @@ public final class RecordFields {
                             path,
                             path.equals("value") ? BinaryValues.ofMessage(content) : BinaryValues.ofCell(content)))
                     .forEach((part, values) -> fields.merge(
-                            part, values, (earlier, later) -> Stream.concat(earlier.stream(), later.stream())
+                            part,
+                            values,
+                            (earlier, later) -> Stream.concat(earlier.stream(), later.stream())
                                     .toList()));
         }
     }

@@ -49,8 +49,9 @@ final class LeaderFaults {
         FaultName name = new FaultName(
                 "a leader change", "leader change", Link.BEFORE, "partitions get other leaders before the %s");
         return new StepFault(ClientFault.MOVE_LEADER, name, MOVE_NEEDS, isWork)
-                .at((profile, possible) -> profile.cycle().atWork().filter(step -> !profile.replicated()
-                        .isEmpty()))
+                .at((profile, possible) -> profile.cycle()
+                        .atWork()
+                        .filter(step -> !profile.replicated().isEmpty()))
                 .beginning((hit, injector) -> hit.gateway().pause())
                 .ending(LeaderFaults::moveLeaders);
     }

@@ -101,8 +101,10 @@ final class NewMembers {
             return "saw a member join and leave";
         }
         peers.forEach(injector.instances::start);
-        injector.waits.until(Timing.REBALANCE, () -> peers.stream()
-                .allMatch(peer -> injector.traffic.of(peer).group().membership() != Membership.NONE));
+        injector.waits.until(
+                Timing.REBALANCE,
+                () -> peers.stream()
+                        .allMatch(peer -> injector.traffic.of(peer).group().membership() != Membership.NONE));
         return "saw another instance leave and join";
     }
 

@@ -207,11 +207,12 @@ public final class Bypasses implements RunScope.Part {
     /** Returns the routed services that the application has needed for its input, and has never reached. */
     private Set<String> unreached() {
         Set<String> services = new TreeSet<>();
-        watch.instances().forEach(instance -> instance.activity.unreached().forEach((service, times) -> {
-            if (times.stream().anyMatch(time -> instance.isRunningAt(time) && instance.hasInputAt(time))) {
-                services.add(service);
-            }
-        }));
+        watch.instances()
+                .forEach(instance -> instance.activity.unreached().forEach((service, times) -> {
+                    if (times.stream().anyMatch(time -> instance.isRunningAt(time) && instance.hasInputAt(time))) {
+                        services.add(service);
+                    }
+                }));
         services.removeIf(
                 service -> watch.instances().stream().anyMatch(instance -> instance.activity.hasReached(service)));
         return services;

@@ -115,9 +115,11 @@ public final class SocketWatch implements AutoCloseable {
         // The schema registry is a part of the fixture.
         cluster.services()
                 .all()
-                .forEach(service -> service.clientConfig().values().forEach(value -> URL_PORT.matcher(value)
-                        .results()
-                        .forEach(url -> fixturePorts.add(Integer.valueOf(url.group(1))))));
+                .forEach(service -> service.clientConfig()
+                        .values()
+                        .forEach(value -> URL_PORT.matcher(value)
+                                .results()
+                                .forEach(url -> fixturePorts.add(Integer.valueOf(url.group(1))))));
     }
 
     /** Begins to record, unless it has. */

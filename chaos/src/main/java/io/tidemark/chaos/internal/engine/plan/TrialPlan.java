@@ -121,8 +121,9 @@ public final class TrialPlan {
     private Stream<Trial> trials(BiFunction<StepFault, ApplicationProfile, Stream<Step>> steps) {
         StepNames names = names();
         return profiles.get().stream()
-                .flatMap(profile -> faults.stream().flatMap(fault -> steps.apply(fault, profile)
-                        .map(step -> new Trial(fault, step, names.of(step)))))
+                .flatMap(profile -> faults.stream()
+                        .flatMap(fault ->
+                                steps.apply(fault, profile).map(step -> new Trial(fault, step, names.of(step)))))
                 .distinct();
     }
 

@@ -97,9 +97,11 @@ public final class ReportPage {
         StringBuilder out = new StringBuilder(
                         "<section class=\"entry " + colourOf(worst) + "\" id=\"entry-" + number + "\">")
                 .append(Html.element("h2", number + ". " + entry.sentence()));
-        entry.harms().forEach(harm -> out.append("<p>")
-                .append(Html.element("b", harm.place() + ", " + harm.guarantee().text() + ":"))
-                .append(" " + Html.escaped(harm.text()) + "</p>\n"));
+        entry.harms()
+                .forEach(harm -> out.append("<p>")
+                        .append(Html.element(
+                                "b", harm.place() + ", " + harm.guarantee().text() + ":"))
+                        .append(" " + Html.escaped(harm.text()) + "</p>\n"));
         entry.advice().forEach(sentence -> out.append(Html.element("p", sentence)));
         if (!entry.paste().isEmpty()) {
             out.append("<p>" + entry.beforePaste() + Html.element("code", entry.paste()) + "</p>");
@@ -214,17 +216,16 @@ public final class ReportPage {
                         && one.cause().trial().equals(trial.name()))
                 .map(Violation::guarantee)
                 .reduce(Guarantee::or);
-        String result =
-                switch (trial.outcome()) {
-                    case SURVIVED -> "no harm";
-                    case HARMED -> harm.map(Guarantee::text).orElse("harm");
-                    case QUESTIONED -> "see the questions";
-                    case LATE -> "late output";
-                    case OVERLAPPED -> "tried again";
-                    case RESTARTED -> "output after a restart";
-                    case UNDECIDED -> "no answer";
-                    case NOT_NEEDED, NOT_REACHED, COULD_NOT_RUN -> "not tried";
-                };
+        String result = switch (trial.outcome()) {
+            case SURVIVED -> "no harm";
+            case HARMED -> harm.map(Guarantee::text).orElse("harm");
+            case QUESTIONED -> "see the questions";
+            case LATE -> "late output";
+            case OVERLAPPED -> "tried again";
+            case RESTARTED -> "output after a restart";
+            case UNDECIDED -> "no answer";
+            case NOT_NEEDED, NOT_REACHED, COULD_NOT_RUN -> "not tried";
+        };
         String colour = harm.map(ReportPage::colourOf)
                 .orElse(trial.outcome() == TrialResult.Outcome.SURVIVED ? "survived" : "untried");
         String log = logs.get(shown.line(trial.name()));

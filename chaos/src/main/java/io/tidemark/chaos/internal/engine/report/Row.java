@@ -68,8 +68,9 @@ public record Row(Target place, Guarantee guarantee, String fault, boolean isLef
                                     scope.extentOf(kind),
                                     scope.extentOf(kind).hasFaults()
                                             ? worst(
-                                                    found.stream().filter(one -> report.kindsOf(one)
-                                                            .contains(kind)),
+                                                    found.stream()
+                                                            .filter(one -> report.kindsOf(one)
+                                                                    .contains(kind)),
                                                     place.getValue())
                                             : Guarantee.EXACTLY_ONCE))
                             .toList());

@@ -34,8 +34,9 @@ public record NamedHosts(List<String> entries) {
 
     /** Returns the option of the command line that names these servers too. */
     public String optionWith(List<InetSocketAddress> addresses) {
-        return Stream.concat(entries.stream(), addresses.stream().map(one -> HostPort.of(one)
-                        .toString()))
+        return Stream.concat(
+                        entries.stream(),
+                        addresses.stream().map(one -> HostPort.of(one).toString()))
                 .collect(Collectors.joining(",", "-D" + SETTING + "=", ""));
     }
 }

@@ -124,13 +124,12 @@ public sealed interface Action {
 
         @Override
         public String shortName(String service) {
-            String suffix =
-                    switch (number / 10 % 10 == 1 ? 0 : number % 10) {
-                        case 1 -> "st";
-                        case 2 -> "nd";
-                        case 3 -> "rd";
-                        default -> "th";
-                    };
+            String suffix = switch (number / 10 % 10 == 1 ? 0 : number % 10) {
+                case 1 -> "st";
+                case 2 -> "nd";
+                case 3 -> "rd";
+                default -> "th";
+            };
             return number + suffix + " request to " + service;
         }
     }

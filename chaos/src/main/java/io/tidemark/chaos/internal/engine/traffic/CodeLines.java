@@ -47,9 +47,10 @@ public final class CodeLines {
         /** Returns the client for which a thread with this stack waits. */
         static Optional<Client> in(List<StackTraceElement> stack) {
             return Stream.of(values())
-                    .filter(client -> stack.stream().anyMatch(frame -> client.methods
-                            .matcher(frame.getClassName() + "." + frame.getMethodName())
-                            .matches()))
+                    .filter(client -> stack.stream()
+                            .anyMatch(frame -> client.methods
+                                    .matcher(frame.getClassName() + "." + frame.getMethodName())
+                                    .matches()))
                     .findFirst();
         }
     }

@@ -88,9 +88,9 @@ public final class Groups {
     public boolean areStable(IntPredicate isAway, boolean isPatient) {
         return joined.entrySet().stream()
                 .filter(one -> !isAway.test(one.getKey()))
-                .allMatch(
-                        one -> one.getValue().stream().filter(this::isWorking).allMatch(group -> Objects.requireNonNull(
-                                        instances.get(one.getKey()))
+                .allMatch(one -> one.getValue().stream()
+                        .filter(this::isWorking)
+                        .allMatch(group -> Objects.requireNonNull(instances.get(one.getKey()))
                                 .isStableIn(group, isPatient)));
     }
 

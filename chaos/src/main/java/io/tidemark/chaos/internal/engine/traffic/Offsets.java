@@ -24,15 +24,17 @@ final class Offsets {
     static Map<String, Long> committedBy(Exchange exchange) {
         Map<String, Long> offsets = new HashMap<>();
         if (exchange.request() instanceof OffsetCommitRequest commit) {
-            commit.topics().forEach(topic -> topic.partitions()
-                    .forEach(one -> offsets.put(
-                            exchange.topicName(topic.name(), topic.topicId()) + "-" + one.partitionIndex(),
-                            one.committedOffset())));
+            commit.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(one -> offsets.put(
+                                    exchange.topicName(topic.name(), topic.topicId()) + "-" + one.partitionIndex(),
+                                    one.committedOffset())));
         } else if (exchange.request() instanceof TxnOffsetCommitRequest commit) {
-            commit.topics().forEach(topic -> topic.partitions()
-                    .forEach(one -> offsets.put(
-                            exchange.topicName(topic.name(), topic.topicId()) + "-" + one.partitionIndex(),
-                            one.committedOffset())));
+            commit.topics()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(one -> offsets.put(
+                                    exchange.topicName(topic.name(), topic.topicId()) + "-" + one.partitionIndex(),
+                                    one.committedOffset())));
         }
         return offsets;
     }

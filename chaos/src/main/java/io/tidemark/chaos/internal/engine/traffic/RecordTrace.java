@@ -70,7 +70,10 @@ record RecordTrace(List<Journal.Entry> entries, String partition, long offset, S
             int index = indexOfStep.computeIfAbsent(entry.instance + text, first -> moments.size());
             if (counts.merge(index, 1, Integer::sum) == 1) {
                 moments.add(new Moment(
-                        TimeUnit.NANOSECONDS.toMillis(entry.nanos - part.getFirst().nanos), entry.instance, kind, text));
+                        TimeUnit.NANOSECONDS.toMillis(entry.nanos - part.getFirst().nanos),
+                        entry.instance,
+                        kind,
+                        text));
             }
         }
         return shortened(IntStream.range(0, moments.size())

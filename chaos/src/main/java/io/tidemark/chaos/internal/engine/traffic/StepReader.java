@@ -150,14 +150,20 @@ final class StepReader {
             return all;
         }
         if (exchange.answer() instanceof FetchResponse fetch) {
-            fetch.responses().forEach(topic -> topic.partitions().forEach(one -> delivery(
-                            gateways.topicName(topic.topic(), topic.topicId()) + "-" + one.partitionIndex(),
-                            one.records())
-                    .ifPresent(all::add)));
+            fetch.responses()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(one -> delivery(
+                                            gateways.topicName(topic.topic(), topic.topicId()) + "-"
+                                                    + one.partitionIndex(),
+                                            one.records())
+                                    .ifPresent(all::add)));
         } else if (exchange.answer() instanceof ShareFetchResponse fetch) {
-            fetch.responses().forEach(topic -> topic.partitions().forEach(one -> delivery(
-                            gateways.topicName(topic.topicId()) + "-" + one.partitionIndex(), one.records())
-                    .ifPresent(all::add)));
+            fetch.responses()
+                    .forEach(topic -> topic.partitions()
+                            .forEach(one -> delivery(
+                                            gateways.topicName(topic.topicId()) + "-" + one.partitionIndex(),
+                                            one.records())
+                                    .ifPresent(all::add)));
         }
         if (!all.isEmpty()) {
             hasSingleRecord = numbering.isMeasuring();

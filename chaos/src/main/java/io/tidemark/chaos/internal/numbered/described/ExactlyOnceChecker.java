@@ -46,8 +46,9 @@ public final class ExactlyOnceChecker {
 
     private List<Violation> verdict() {
         inputs.values().forEach(this::check);
-        promise.aggregation().ifPresent(values -> values.wrongValues(observation.inputs(), observation.visible())
-                .forEach(wrong -> add(values, wrong)));
+        promise.aggregation()
+                .ifPresent(values -> values.wrongValues(observation.inputs(), observation.visible())
+                        .forEach(wrong -> add(values, wrong)));
         if (!promise.isAggregation() && promise.isOrdered()) {
             checkOrder();
         }
@@ -169,7 +170,11 @@ public final class ExactlyOnceChecker {
 
     private void add(Damage kind, Input input, List<Output> outputs, String what) {
         findings.add(violation(
-                kind, input, outputs.isEmpty() ? "" : outputs.getFirst().content().topic(), outputs, what));
+                kind,
+                input,
+                outputs.isEmpty() ? "" : outputs.getFirst().content().topic(),
+                outputs,
+                what));
     }
 
     private Violation violation(Damage kind, Input input, String topic, List<Output> outputs, String what) {

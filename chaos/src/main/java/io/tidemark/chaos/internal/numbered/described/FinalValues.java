@@ -84,9 +84,11 @@ public record FinalValues(Function<List<Input>, Map<String, ?>> function) {
                         && !valueWith.apply(List.of(input)).equals(valueWith.apply(List.of())))
                 .toList();
         List<List<Input>> choices = new ArrayList<>(List.of(List.of()));
-        doubtful.stream().limit(MOST_DOUBTFUL).forEach(input -> List.copyOf(choices)
-                .forEach(some -> choices.add(
-                        Stream.concat(some.stream(), Stream.of(input)).toList())));
+        doubtful.stream()
+                .limit(MOST_DOUBTFUL)
+                .forEach(input -> List.copyOf(choices)
+                        .forEach(some -> choices.add(
+                                Stream.concat(some.stream(), Stream.of(input)).toList())));
         choices.set(0, doubtful);
         return !doubtful.isEmpty() && choices.stream().map(valueWith).anyMatch(actual::equals);
     }

@@ -244,8 +244,9 @@ final class Stores implements AutoCloseable {
 
     /** Returns the databases whose statements no gateway sees. */
     Stream<String> unproxied() {
-        return stores.values().stream().map(Store::service).filter(service -> !traffic.gateways()
-                .leadTo(service));
+        return stores.values().stream()
+                .map(Store::service)
+                .filter(service -> !traffic.gateways().leadTo(service));
     }
 
     void findNumbers(UsedNumbers numbers) {

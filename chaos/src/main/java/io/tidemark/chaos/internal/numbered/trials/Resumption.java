@@ -212,8 +212,8 @@ public final class Resumption {
                 .skip(timely.size())
                 .filter(harm ->
                         harm.violations().stream().noneMatch(one -> one.isOfOneInput() && wrong.contains(one.number())))
-                .forEach(harm ->
-                        run.coverage.cameLate(harm.violations().getFirst().cause().trial()));
+                .forEach(harm -> run.coverage.cameLate(
+                        harm.violations().getFirst().cause().trial()));
         return all;
     }
 }

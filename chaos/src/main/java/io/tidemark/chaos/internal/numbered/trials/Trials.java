@@ -53,8 +53,8 @@ public final class Trials implements TrialLoop.RunSequence {
     /** Runs the trials, when the undisturbed input has come out. Returns false if they have ended because output stays missing. */
     public boolean run() {
         isComplete = true;
-        run.supervisor.commitsAll =
-                run.application.cycles().getFirst().has(WorkCycle.Trait.COMMITS_PROMPTLY) && run.backlog.isAllCommitted();
+        run.supervisor.commitsAll = run.application.cycles().getFirst().has(WorkCycle.Trait.COMMITS_PROMPTLY)
+                && run.backlog.isAllCommitted();
         runFailedFirst();
         TrialLoop.run(this);
         return isComplete;

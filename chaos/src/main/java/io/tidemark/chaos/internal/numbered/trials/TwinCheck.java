@@ -254,8 +254,10 @@ public class TwinCheck implements OutputCheck {
                 run.backlog.awaitEmpty();
             });
             run.backlog.compare();
-            assessment.doubted().stream().filter(one -> run.hasFaults()).forEach(one -> Optional.ofNullable(one.doubt())
-                    .ifPresent(doubt -> run.coverage.notice(doubt.nameIn(run.terms.policy()), one.number())));
+            assessment.doubted().stream()
+                    .filter(one -> run.hasFaults())
+                    .forEach(one -> Optional.ofNullable(one.doubt())
+                            .ifPresent(doubt -> run.coverage.notice(doubt.nameIn(run.terms.policy()), one.number())));
             if (!assessment.end().isEmpty()) {
                 giveUp(assessment.end());
             }

@@ -91,9 +91,10 @@ public record Baseline(
     /** Returns the values of each field of the input that has several, and repeats them in each round. */
     List<Set<String>> choices() {
         Map<String, Set<String>> values = new HashMap<>();
-        samples().forEach(sample -> sample.fields()
-                .forEach((path, own) ->
-                        values.computeIfAbsent(path, first -> new HashSet<>()).addAll(own)));
+        samples()
+                .forEach(sample -> sample.fields()
+                        .forEach((path, own) -> values.computeIfAbsent(path, first -> new HashSet<>())
+                                .addAll(own)));
         return values.values().stream()
                 .filter(all -> all.size() > 1 && all.size() <= Rounds.SIZE)
                 .toList();

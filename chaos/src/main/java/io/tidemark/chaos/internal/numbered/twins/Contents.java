@@ -212,11 +212,12 @@ final class Contents {
     /** Returns the other fields in which an effect is unlike all effects of a twin, and those that no twin has. */
     List<String> lesserDifferences(Effect one, long number, List<Effect> usual, long ofUsual, Times times) {
         return Stream.of(
-                        with(Role.DOUBTED, Role.TIME).stream().filter(path -> usual.stream()
-                                .noneMatch(other -> Effect.areSame(
-                                        ids.masked(one.valuesAt(path), number),
-                                        ids.masked(other.valuesAt(path), ofUsual),
-                                        times))),
+                        with(Role.DOUBTED, Role.TIME).stream()
+                                .filter(path -> usual.stream()
+                                        .noneMatch(other -> Effect.areSame(
+                                                ids.masked(one.valuesAt(path), number),
+                                                ids.masked(other.valuesAt(path), ofUsual),
+                                                times))),
                         filled.stream().filter(path -> isEmpty(path, one)),
                         one.fields().keySet().stream()
                                 .filter(path -> !roles.containsKey(path) && !allowances.ignores(place, path)))

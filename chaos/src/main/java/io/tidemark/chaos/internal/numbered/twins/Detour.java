@@ -37,10 +37,11 @@ record Detour(
         for (Place place : now.places().values()) {
             if (model.isNew(place)
                     || (isForDeadLetters(place) && model.ruleOf(place.name()).isPresent())) {
-                effectsByInput(place, model, now).forEach((number, effects) -> Optional.ofNullable(samples.get(number))
-                        .filter(sample -> !isUsual(sample, place.name(), model, now))
-                        .ifPresent(sample -> all.computeIfAbsent(number, first -> new ArrayList<>())
-                                .add(of(place, effects, sample, model, now, answers.contains(place.name())))));
+                effectsByInput(place, model, now)
+                        .forEach((number, effects) -> Optional.ofNullable(samples.get(number))
+                                .filter(sample -> !isUsual(sample, place.name(), model, now))
+                                .ifPresent(sample -> all.computeIfAbsent(number, first -> new ArrayList<>())
+                                        .add(of(place, effects, sample, model, now, answers.contains(place.name())))));
             }
         }
         now.letters().forEach((number, letter) -> {
@@ -75,9 +76,10 @@ record Detour(
     private static Map<Long, List<Effect>> effectsByInput(Place place, Model model, Snapshot now) {
         Ids ids = model.ids(now);
         Map<Long, List<Effect>> effects = new HashMap<>();
-        place.effects().forEach(effect -> ids.numbersIn(effect)
-                .forEach(number -> effects.computeIfAbsent(number, first -> new ArrayList<>())
-                        .add(effect)));
+        place.effects()
+                .forEach(effect -> ids.numbersIn(effect)
+                        .forEach(number -> effects.computeIfAbsent(number, first -> new ArrayList<>())
+                                .add(effect)));
         return effects;
     }
 

@@ -77,18 +77,20 @@ record Evidence(Place place, Baseline baseline, Allowances allowances) {
         if (baseline.isCounter(place, field)) {
             return false;
         }
-        boolean isOffset = afterBatches().allMatch(snapshot -> snapshot.samples().stream()
-                .filter(sample -> !Input.SOURCE.equals(sample.input().partition()))
-                .mapToLong(sample -> sample.input().offset())
-                .max()
-                .stream()
-                .anyMatch(offset -> Math.abs(greatest(snapshot.stateOf(place), field) - offset - 1) <= 1));
+        boolean isOffset = afterBatches()
+                .allMatch(snapshot -> snapshot.samples().stream()
+                        .filter(sample -> !Input.SOURCE.equals(sample.input().partition()))
+                        .mapToLong(sample -> sample.input().offset())
+                        .max()
+                        .stream()
+                        .anyMatch(offset -> Math.abs(greatest(snapshot.stateOf(place), field) - offset - 1) <= 1));
         return isOffset
                 || baseline.last().places().values().stream()
                         .filter(other -> !other.name().equals(place.name()))
-                        .anyMatch(other -> other.generated().stream().anyMatch(column -> afterBatches()
-                                .allMatch(snapshot -> greatest(snapshot.stateOf(place), field)
-                                        == greatest(snapshot.stateOf(other), column))));
+                        .anyMatch(other -> other.generated().stream()
+                                .anyMatch(column -> afterBatches()
+                                        .allMatch(snapshot -> greatest(snapshot.stateOf(place), field)
+                                                == greatest(snapshot.stateOf(other), column))));
     }
 
     private Stream<Snapshot> afterBatches() {

@@ -146,9 +146,11 @@ final class Ids {
     List<String> links(List<Effect> effects, Set<Long> inputs) {
         Map<String, Set<Long>> hits = new TreeMap<>();
         for (Effect effect : effects) {
-            effect.fields().keySet().forEach(path -> numbersAt(effect, path).stream()
-                    .filter(inputs::contains)
-                    .forEach(hits.computeIfAbsent(path, first -> new HashSet<>())::add));
+            effect.fields()
+                    .keySet()
+                    .forEach(path -> numbersAt(effect, path).stream()
+                            .filter(inputs::contains)
+                            .forEach(hits.computeIfAbsent(path, first -> new HashSet<>())::add));
         }
         return hits.entrySet().stream()
                 .filter(path -> path.getValue().size() >= LEAST_HITS)

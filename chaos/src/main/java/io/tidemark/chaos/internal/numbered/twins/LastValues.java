@@ -93,7 +93,8 @@ record LastValues(Place place, List<Effect> afterSingle, List<Effect> afterRound
                 })
                 .toList();
         List<Effect> afterSingle = List.copyOf(changesOf(baseline.singles().getFirst(), baseline, place, fields, ids));
-        Set<Effect> afterRound = rowsOf(baseline.singles().getFirst().completed().stateOf(place), fields, ids, number);
+        Set<Effect> afterRound =
+                rowsOf(baseline.singles().getFirst().completed().stateOf(place), fields, ids, number);
         afterRound.removeAll(rowsOf(alone.stateOf(place), fields, ids, number));
         afterRound.removeIf(
                 row -> afterSingle.stream().noneMatch(changed -> changed.key().equals(row.key())));

@@ -307,9 +307,12 @@ public final class Model {
         }
         sharedValues.forEach(pair -> found.addAll(
                 pair.compare(now, samples.stream().filter(twins::hasTwin).toList())));
-        LastValues.singleIn(now).filter(twins::hasTwin).ifPresent(single -> lastValues
-                .values()
-                .forEach(values -> values.compareSingle(now, single, ids).ifPresent(found::add)));
+        LastValues.singleIn(now)
+                .filter(twins::hasTwin)
+                .ifPresent(single -> lastValues
+                        .values()
+                        .forEach(
+                                values -> values.compareSingle(now, single, ids).ifPresent(found::add)));
         return found;
     }
 
@@ -352,8 +355,9 @@ public final class Model {
                                 hasConflicts && !one.isFinal()
                                         ? one.with(new Doubts(place).ofConflict())
                                         : weighed(one)));
-                runningSumsIn(place).forEach(sum -> sum.compare(before, now, place)
-                        .ifPresent(one -> found.add(isSecondary(place) ? weighed(one) : one)));
+                runningSumsIn(place)
+                        .forEach(sum -> sum.compare(before, now, place)
+                                .ifPresent(one -> found.add(isSecondary(place) ? weighed(one) : one)));
             }
         }
         if (span.doubtful() == 0 && !span.due().isEmpty() && now.samples().size() % Rounds.SIZE == 0) {

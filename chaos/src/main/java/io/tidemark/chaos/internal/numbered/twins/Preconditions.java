@@ -41,9 +41,11 @@ public record Preconditions(Model model) {
         List<Question> questions = new ArrayList<>();
         for (Rule rule : compared()) {
             refusal(rule).ifPresent(questions::add);
-            rule.inputs().ifPresent(inputs -> inputs.contents()
-                    .drifting()
-                    .forEach((path, value) -> questions.add(ofDrift(rule.place().name() + "." + path, value))));
+            rule.inputs()
+                    .ifPresent(inputs -> inputs.contents()
+                            .drifting()
+                            .forEach((path, value) ->
+                                    questions.add(ofDrift(rule.place().name() + "." + path, value))));
         }
         model.baseline().last().places().values().stream()
                 .filter(this::hasCollapsed)
@@ -66,9 +68,10 @@ public record Preconditions(Model model) {
     private Optional<String> wordAt(String path, PerInput own) {
         List<String> values = model.baseline().samples().stream()
                 .flatMap(sample -> own.twinOf(sample).stream())
-                .flatMap(twin -> twin.effects().stream().map(effect -> own.contents()
-                        .quoted(path, effect, twin.number())
-                        .orElse("")))
+                .flatMap(twin -> twin.effects().stream()
+                        .map(effect -> own.contents()
+                                .quoted(path, effect, twin.number())
+                                .orElse("")))
                 .toList();
         return values.stream().allMatch(Doubts::isWordOfFailure)
                 ? values.stream().sorted().findFirst().map(value -> " with " + path + " " + value)
@@ -104,9 +107,11 @@ public record Preconditions(Model model) {
     private Optional<Question> refusal(Rule rule) {
         Place place = rule.place();
         List<Sample> samples = model.baseline().samples();
-        Optional<PerInput> inputs = rule.inputs().filter(own -> samples.stream().allMatch(sample -> own.twinOf(sample)
-                .filter(twin -> !twin.effects().isEmpty())
-                .isPresent()));
+        Optional<PerInput> inputs = rule.inputs()
+                .filter(own -> samples.stream()
+                        .allMatch(sample -> own.twinOf(sample)
+                                .filter(twin -> !twin.effects().isEmpty())
+                                .isPresent()));
         Optional<String> word = inputs.flatMap(own -> own.contents().with(Contents.Role.CONTENT).stream()
                 .filter(path -> own.twinOf(samples.getFirst()).stream()
                         .flatMap(twin -> twin.effects().getFirst().valuesAt(path).stream())

@@ -99,22 +99,27 @@ public record Redelivery(Model model) {
 
     /** A row that names its input is known by that, because a second delivery may replace it with one of another key. */
     private static Map<String, List<Effect>> rowsOf(Rule rule, Snapshot snapshot, Ids ids) {
-        return snapshot.stateOf(rule.place()).effects().stream().collect(Collectors.groupingBy(effect -> rule.inputs()
-                .filter(inputs -> !inputs.isOverwritten())
-                .map(inputs -> ids.numbersIn(effect, inputs.links()))
-                .filter(numbers -> !numbers.isEmpty())
-                .map(numbers -> new TreeSet<>(numbers).toString())
-                .orElse(effect.key())));
+        return snapshot.stateOf(rule.place()).effects().stream()
+                .collect(Collectors.groupingBy(effect -> rule.inputs()
+                        .filter(inputs -> !inputs.isOverwritten())
+                        .map(inputs -> ids.numbersIn(effect, inputs.links()))
+                        .filter(numbers -> !numbers.isEmpty())
+                        .map(numbers -> new TreeSet<>(numbers).toString())
+                        .orElse(effect.key())));
     }
 
     private static Map<String, Map<String, String>> valuesOf(Rule rule, Map<String, List<Effect>> rows) {
         Map<String, Map<String, String>> values = new TreeMap<>();
         rows.forEach((row, effects) -> values.put(
-                row, rule.uncompared().stream().collect(Collectors.toMap(field -> field, field -> effects.stream()
-                        .flatMap(effect -> effect.valuesAt(field).stream())
-                        .filter(value -> !value.isEmpty())
-                        .sorted()
-                        .collect(Collectors.joining(", "))))));
+                row,
+                rule.uncompared().stream()
+                        .collect(Collectors.toMap(
+                                field -> field,
+                                field -> effects.stream()
+                                        .flatMap(effect -> effect.valuesAt(field).stream())
+                                        .filter(value -> !value.isEmpty())
+                                        .sorted()
+                                        .collect(Collectors.joining(", "))))));
         return values;
     }
 }

@@ -121,7 +121,8 @@ record Rule(
             List<String> compared =
                     perInput.contents().with(Contents.Role.CONTENT, Contents.Role.DOUBTED, Contents.Role.TIME);
             parts.add(place.amount(perInput.perRound()) + " for " + Rounds.SIZE + " inputs, found by "
-                    + perInput.links().getFirst() + (compared.isEmpty() ? "" : ", with " + String.join(", ", compared)));
+                    + perInput.links().getFirst()
+                    + (compared.isEmpty() ? "" : ", with " + String.join(", ", compared)));
         }
         if (totals.counts()) {
             parts.add("the number of effects");

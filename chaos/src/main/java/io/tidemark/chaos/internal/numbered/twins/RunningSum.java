@@ -63,8 +63,9 @@ record RunningSum(PerInput inputs, String field, String feature, int sign, Strin
                                         values.applyAsLong(path) > 1 && values.applyAsLong(path) <= Rounds.SIZE),
                         Stream.of(""))
                 .sorted(Comparator.comparingLong(values).reversed())
-                .flatMap(account -> amounts.stream().flatMap(amount -> Stream.of(1, -1)
-                        .map(sign -> new RunningSum(inputs, field, amount, sign, account))))
+                .flatMap(account -> amounts.stream()
+                        .flatMap(amount ->
+                                Stream.of(1, -1).map(sign -> new RunningSum(inputs, field, amount, sign, account))))
                 .toList();
     }
 
@@ -115,9 +116,10 @@ record RunningSum(PerInput inputs, String field, String feature, int sign, Strin
                         .filter(rule -> rule.place().kind() == Place.Kind.TABLE)
                         .anyMatch(table -> table.inputs().stream()
                                 .map(ofTable -> ofTable.byInput(snapshot.stateOf(table.place())))
-                                .anyMatch(rows -> values.entrySet().stream().allMatch(own -> keysOf(
-                                                rows.getOrDefault(own.getKey(), List.of()), table.place())
-                                        .containsAll(own.getValue()))));
+                                .anyMatch(rows -> values.entrySet().stream()
+                                        .allMatch(
+                                                own -> keysOf(rows.getOrDefault(own.getKey(), List.of()), table.place())
+                                                        .containsAll(own.getValue()))));
     }
 
     /** Returns the numbers in the primary key of these rows, and those that the database has generated. */
@@ -139,10 +141,12 @@ record RunningSum(PerInput inputs, String field, String feature, int sign, Strin
     /** Returns the different values of each input, by its number. */
     private Map<Long, List<BigDecimal>> valuesByInput(Place place, Snapshot snapshot) {
         return inputs.byInput(snapshot.stateOf(place)).entrySet().stream()
-                .collect(Collectors.toMap(Map.Entry::getKey, own -> own.getValue().stream()
-                        .flatMap(effect -> numberIn(effect.valuesAt(field)).stream())
-                        .distinct()
-                        .toList()));
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey,
+                        own -> own.getValue().stream()
+                                .flatMap(effect -> numberIn(effect.valuesAt(field)).stream())
+                                .distinct()
+                                .toList()));
     }
 
     private Optional<BigDecimal> amountOf(Sample sample) {
@@ -160,17 +164,20 @@ record RunningSum(PerInput inputs, String field, String feature, int sign, Strin
         Map<Long, List<BigDecimal>> values = valuesByInput(place, snapshot);
         Map<List<Object>, Integer> continued = new HashMap<>();
         for (Sample sample : snapshot.samples()) {
-            amountOf(sample).ifPresent(amount -> values.getOrDefault(sample.number(), List.of())
-                    .forEach(value -> {
-                        continued.merge(
-                                List.of(
-                                        valuesAt(account, sample),
-                                        value.subtract(amount).stripTrailingZeros()),
-                                1,
-                                Integer::sum);
-                        continued.merge(
-                                List.of(valuesAt(account, sample), value.stripTrailingZeros()), -1, Integer::sum);
-                    }));
+            amountOf(sample)
+                    .ifPresent(amount -> values.getOrDefault(sample.number(), List.of())
+                            .forEach(value -> {
+                                continued.merge(
+                                        List.of(
+                                                valuesAt(account, sample),
+                                                value.subtract(amount).stripTrailingZeros()),
+                                        1,
+                                        Integer::sum);
+                                continued.merge(
+                                        List.of(valuesAt(account, sample), value.stripTrailingZeros()),
+                                        -1,
+                                        Integer::sum);
+                            }));
         }
         return continued.values().stream().mapToInt(count -> Math.max(0, count)).sum();
     }

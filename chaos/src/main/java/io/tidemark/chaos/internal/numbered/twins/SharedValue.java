@@ -30,10 +30,12 @@ record SharedValue(Field original, Field copy) {
         /** Returns its values by the numbers of their inputs. */
         Map<Long, List<String>> valuesIn(Snapshot snapshot) {
             return inputs.byInput(snapshot.stateOf(place)).entrySet().stream()
-                    .collect(Collectors.toMap(Map.Entry::getKey, own -> own.getValue().stream()
-                            .filter(effect -> !Contents.isEmpty(path, effect))
-                            .flatMap(effect -> effect.valuesAt(path).stream())
-                            .toList()));
+                    .collect(Collectors.toMap(
+                            Map.Entry::getKey,
+                            own -> own.getValue().stream()
+                                    .filter(effect -> !Contents.isEmpty(path, effect))
+                                    .flatMap(effect -> effect.valuesAt(path).stream())
+                                    .toList()));
         }
     }
 

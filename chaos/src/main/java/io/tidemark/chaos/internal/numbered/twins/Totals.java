@@ -167,7 +167,8 @@ final class Totals {
                         * Rounds.SIZE
                         / baseline.batch(batch).size())
                 .toList();
-        return changes.stream().allMatch(change -> change / changes.getFirst() >= 0.5 && change / changes.getFirst() <= 2)
+        return changes.stream()
+                        .allMatch(change -> change / changes.getFirst() >= 0.5 && change / changes.getFirst() <= 2)
                 ? Optional.of("in rounds of equal input, " + gauge.nameIn(place) + " changed by "
                         + (gauge.isSecret()
                                 ? "different amounts"
@@ -202,7 +203,8 @@ final class Totals {
                             .map(value -> rows.getOrDefault(List.of(value), List.of()))
                             .toList())
                     .filter(named -> named.stream().allMatch(same -> same.size() == 1))
-                    .forEach(named -> named.forEach(same -> keys.add(same.getFirst().key())));
+                    .forEach(named ->
+                            named.forEach(same -> keys.add(same.getFirst().key())));
         }
         return keys;
     }

@@ -265,8 +265,9 @@ final class TwinComparison {
     }
 
     private Stream<Effect> effectsLike(Effect repeat) {
-        return own.stream().filter(other -> contents.differences(repeat, sample.number(), other, sample.number())
-                .isEmpty());
+        return own.stream()
+                .filter(other -> contents.differences(repeat, sample.number(), other, sample.number())
+                        .isEmpty());
     }
 
     /** Returns what tells an effect from the other ones of its input, so that a waiver for a query does not cover a mutation. */

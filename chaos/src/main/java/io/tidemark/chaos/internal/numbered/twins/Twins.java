@@ -41,7 +41,8 @@ final class Twins {
 
     boolean hasTwin(Sample sample) {
         return known.computeIfAbsent(
-                sample.number(), number -> usual.getOrDefault(sample.position(), Map.of()).entrySet().stream()
+                sample.number(),
+                number -> usual.getOrDefault(sample.position(), Map.of()).entrySet().stream()
                         .allMatch(field -> field.getValue().equals(valuesAt(field.getKey(), sample))));
     }
 }

@@ -51,16 +51,13 @@ public record RedisCommand(String name, Set<KeyPattern> keys, Reach reach, boole
                     EXPIRY.matcher(name).matches());
         }
         Set<KeyPattern> keys = patterns(writtenKeys(name, arguments));
-        Reach reach =
-                switch (name) {
-                    case "PUBLISH", "SPUBLISH", "MOVE", "MIGRATE", "SWAPDB" -> Reach.ELSEWHERE;
-                    case "COPY" -> hasOption(arguments, "DB") ? Reach.ELSEWHERE : Reach.ITS_KEYS;
-                    case "EVAL", "EVALSHA", "FCALL" -> Reach.ANY_KEY;
-                    default ->
-                        !keys.isEmpty() && (isWhole || FIRST_KEY.matcher(name).matches())
-                                ? Reach.ITS_KEYS
-                                : Reach.ANY_KEY;
-                };
+        Reach reach = switch (name) {
+            case "PUBLISH", "SPUBLISH", "MOVE", "MIGRATE", "SWAPDB" -> Reach.ELSEWHERE;
+            case "COPY" -> hasOption(arguments, "DB") ? Reach.ELSEWHERE : Reach.ITS_KEYS;
+            case "EVAL", "EVALSHA", "FCALL" -> Reach.ANY_KEY;
+            default ->
+                !keys.isEmpty() && (isWhole || FIRST_KEY.matcher(name).matches()) ? Reach.ITS_KEYS : Reach.ANY_KEY;
+        };
         boolean setsExpiry = name.matches("P?SETEX") || (name.equals("SET") && hasOption(arguments, "[EP]X(AT)?"));
         return new RedisCommand(name, keys, reach, setsExpiry);
     }

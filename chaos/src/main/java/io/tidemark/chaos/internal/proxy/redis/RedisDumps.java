@@ -134,9 +134,11 @@ public final class RedisDumps implements AutoCloseable {
             types.put(keys.get(types.size()), type.text());
         }
         // The content of a module's type is known only by its dump.
-        List<Reply> contents = callEach(keys, key -> KeyType.named(types.getOrDefault(key, ""))
-                .map(type -> type.contentCommand(key))
-                .orElse(List.of("DUMP", key)));
+        List<Reply> contents = callEach(
+                keys,
+                key -> KeyType.named(types.getOrDefault(key, ""))
+                        .map(type -> type.contentCommand(key))
+                        .orElse(List.of("DUMP", key)));
         for (int index = 0; index < keys.size(); index++) {
             String key = keys.get(index);
             String name = types.getOrDefault(key, "");

@@ -37,7 +37,8 @@ public final class Attempts {
                 .forEach(shape -> copiesOfShapes.get(shape).add(template)));
         for (int shape = 0; shape < copiesOfShapes.size(); shape++) {
             List<Template> copies = copiesOfShapes.get(shape);
-            int least = copies.size() > 1 ? equalInputsOf(copies, replays.getFirst().input()) : 1;
+            int least =
+                    copies.size() > 1 ? equalInputsOf(copies, replays.getFirst().input()) : 1;
             if (least < copies.size()) {
                 index.shapes().get(shape).forEach(template -> due.put(templates.get(template), least));
             }

@@ -239,12 +239,14 @@ public final class EntryDifferences {
 
     /** Returns a paired entry from which this one differs only in generated values. */
     private Optional<Entry> originalOf(Entry entry) {
-        return originals.computeIfAbsent(entry, first -> byEntry.shapesOf(entry).stream()
-                .flatMap(shape -> byEntry.shapes().get(shape).stream()
-                        .filter(template -> matching.entryOf(template) != TemplateMatching.NONE)
-                        .limit(1))
-                .min(Comparator.naturalOrder())
-                .map(template -> entries.get(matching.entryOf(template))));
+        return originals.computeIfAbsent(
+                entry,
+                first -> byEntry.shapesOf(entry).stream()
+                        .flatMap(shape -> byEntry.shapes().get(shape).stream()
+                                .filter(template -> matching.entryOf(template) != TemplateMatching.NONE)
+                                .limit(1))
+                        .min(Comparator.naturalOrder())
+                        .map(template -> entries.get(matching.entryOf(template))));
     }
 
     /** Returns the indexes of the entries that differ from this one at most in the way in which they write their times. */

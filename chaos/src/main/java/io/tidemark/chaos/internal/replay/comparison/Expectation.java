@@ -50,8 +50,10 @@ public final class Expectation {
                                             ? "the test's own run differs from a replay without a fault. In the test, "
                                             : "two replays without a fault differ. In the later one, ")
                                     + difference.text()));
-            unrepeatable.keySet().forEach(target -> varying.computeIfAbsent(target, first -> new TreeSet<>())
-                    .addAll(found.changedPathsOf(target)));
+            unrepeatable
+                    .keySet()
+                    .forEach(target -> varying.computeIfAbsent(target, first -> new TreeSet<>())
+                            .addAll(found.changedPathsOf(target)));
         }
         templates = all.stream()
                 .filter(template -> !unrepeatable.containsKey(template.entry().target()))
@@ -110,8 +112,9 @@ public final class Expectation {
                 .filter(place -> place.kind() == Place.Kind.TOPIC)
                 .toList();
         return topics.stream().map(topic -> topic.effects().size()).distinct().count() > 1
-                && topics.stream().flatMap(topic -> topic.effects().stream()).noneMatch(record -> record.key()
-                        .isEmpty());
+                && topics.stream()
+                        .flatMap(topic -> topic.effects().stream())
+                        .noneMatch(record -> record.key().isEmpty());
     }
 
     /** Requests come last, so the other templates keep their indexes. */

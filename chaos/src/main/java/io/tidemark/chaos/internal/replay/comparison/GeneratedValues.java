@@ -76,9 +76,11 @@ public final class GeneratedValues {
     }
 
     private Set<String> wordsAt(Slot slot, int run) {
-        return varying.computeIfAbsent(slot, first -> runs.stream()
-                        .<Set<String>>map(any -> new HashSet<>())
-                        .toList())
+        return varying.computeIfAbsent(
+                        slot,
+                        first -> runs.stream()
+                                .<Set<String>>map(any -> new HashSet<>())
+                                .toList())
                 .get(run);
     }
 

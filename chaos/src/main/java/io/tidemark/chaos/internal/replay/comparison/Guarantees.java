@@ -89,8 +89,9 @@ public record Guarantees(Map<Target, List<Finding>> findings, Set<String> relied
                     messages.addAll(outcome.messages().keySet());
                 });
         // A failed start is a finding of its fault alone.
-        all.findings.getOrDefault(APPLICATION, new ArrayList<>()).removeIf(one -> one.trial()
-                .isEmpty());
+        all.findings
+                .getOrDefault(APPLICATION, new ArrayList<>())
+                .removeIf(one -> one.trial().isEmpty());
         expected.targets().stream()
                 .filter(target -> history.trials().stream().noneMatch(trial -> disturbs(trial, target, history)))
                 .forEach(all::addUnreached);
@@ -158,15 +159,13 @@ public record Guarantees(Map<Target, List<Finding>> findings, Set<String> relied
                             + one.target().name() + " may come early, because it is repeated in its turn"));
         }
         for (Difference one : differences) {
-            String whyUnseen =
-                    switch (one.mayHeal() ? trial.ending() : Ending.FINISHED) {
-                        case UNFINISHED ->
-                            "the application has not finished its input, and " + one.text()
-                                    + UnseenCauses.MORE_PATIENCE;
-                        case NOT_STARTED -> "the application is down, and " + one.text();
-                        case WAITING -> one.text() + UnseenCauses.waiting(one, differences);
-                        default -> mayBeCarriedOut(one, trial.outcome()) ? UnseenCauses.CONFLICT : "";
-                    };
+            String whyUnseen = switch (one.mayHeal() ? trial.ending() : Ending.FINISHED) {
+                case UNFINISHED ->
+                    "the application has not finished its input, and " + one.text() + UnseenCauses.MORE_PATIENCE;
+                case NOT_STARTED -> "the application is down, and " + one.text();
+                case WAITING -> one.text() + UnseenCauses.waiting(one, differences);
+                default -> mayBeCarriedOut(one, trial.outcome()) ? UnseenCauses.CONFLICT : "";
+            };
             if (!whyUnseen.isEmpty()) {
                 addUnseen(one.target(), whyUnseen, name);
             } else {

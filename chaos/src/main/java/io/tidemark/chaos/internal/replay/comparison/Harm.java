@@ -32,13 +32,12 @@ public record Harm(Target place, Guarantee guarantee, Sort sort) {
                 || (one.mayHeal()
                         && one.form() == Difference.Form.OTHER_VALUE
                         && ofTrial.stream().anyMatch(other -> other.guarantee() == Guarantee.LOST));
-        Sort sort =
-                switch (isLoss ? Guarantee.LOST : one.guarantee()) {
-                    case LOST -> fault.failsService() ? Sort.LOSS_AT_SERVICE : Sort.LOSS;
-                    case AT_LEAST_ONCE -> Sort.REPEAT;
-                    case DEAD_LETTER -> Sort.DEAD_LETTER;
-                    default -> one.form() == Difference.Form.OTHER_ORDER ? Sort.ORDER : Sort.CHANGE;
-                };
+        Sort sort = switch (isLoss ? Guarantee.LOST : one.guarantee()) {
+            case LOST -> fault.failsService() ? Sort.LOSS_AT_SERVICE : Sort.LOSS;
+            case AT_LEAST_ONCE -> Sort.REPEAT;
+            case DEAD_LETTER -> Sort.DEAD_LETTER;
+            default -> one.form() == Difference.Form.OTHER_ORDER ? Sort.ORDER : Sort.CHANGE;
+        };
         return new Harm(one.target(), one.guarantee(), sort);
     }
 

@@ -91,8 +91,9 @@ record SameTimes(List<Template> templates, List<Entry> entries) {
         if ((Tokens.isNumber(one) && Tokens.isNumber(other)) || one.contains(",") || other.contains(",")) {
             return false;
         }
-        return instantsOf(one).anyMatch(first -> instantsOf(other)
-                .anyMatch(second -> isRounded(first, second) || isRounded(second, first)));
+        return instantsOf(one)
+                .anyMatch(first ->
+                        instantsOf(other).anyMatch(second -> isRounded(first, second) || isRounded(second, first)));
     }
 
     private static Stream<Instant> instantsOf(String word) {

@@ -94,8 +94,10 @@ final class TemplateIndex {
     List<Integer> shapesOf(Entry entry) {
         return byExactFields.getOrDefault(entry.target(), Map.of()).entrySet().stream()
                 .flatMap(exact -> exact.getValue().getOrDefault(valuesAt(exact.getKey(), entry), List.of()).stream())
-                .filter(shape ->
-                        templates.get(shapes.get(shape).getFirst()).usesIn(entry).isPresent())
+                .filter(shape -> templates
+                        .get(shapes.get(shape).getFirst())
+                        .usesIn(entry)
+                        .isPresent())
                 .sorted(Comparator.naturalOrder())
                 .toList();
     }

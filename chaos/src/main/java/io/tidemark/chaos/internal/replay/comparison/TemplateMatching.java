@@ -222,8 +222,10 @@ public final class TemplateMatching {
                 return false;
             }
         }
-        return references.stream().allMatch(use -> use.symbols().stream()
-                .anyMatch(symbol -> values.getOrDefault(symbol, use.value()).equals(use.value())));
+        return references.stream()
+                .allMatch(use -> use.symbols().stream()
+                        .anyMatch(symbol ->
+                                values.getOrDefault(symbol, use.value()).equals(use.value())));
     }
 
     private boolean assign(Symbol symbol, String value) {
@@ -266,12 +268,13 @@ public final class TemplateMatching {
     /** Returns the indexes of the templates that have a variable. */
     private List<Integer> usersOf(Symbol symbol) {
         if (users.isEmpty()) {
-            IntStream.range(0, templates.size()).forEach(template -> templates
-                    .get(template)
-                    .variables()
-                    .flatMap(part -> part.symbols().stream())
-                    .forEach(one -> users.computeIfAbsent(one, first -> new ArrayList<>())
-                            .add(template)));
+            IntStream.range(0, templates.size())
+                    .forEach(template -> templates
+                            .get(template)
+                            .variables()
+                            .flatMap(part -> part.symbols().stream())
+                            .forEach(one -> users.computeIfAbsent(one, first -> new ArrayList<>())
+                                    .add(template)));
         }
         return users.getOrDefault(symbol, List.of());
     }

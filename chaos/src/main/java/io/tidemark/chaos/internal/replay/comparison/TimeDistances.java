@@ -175,10 +175,11 @@ public final class TimeDistances {
                 .filter(request -> request.target().equals(target))
                 .flatMap(request -> request.fields().entrySet().stream());
         Map<String, Set<String>> values = new HashMap<>();
-        Stream.concat(ofPlace, ofRequests).forEach(field -> field.getValue().stream()
-                .filter(value -> WrittenTime.readingsOf(value).isEmpty())
-                .forEach(value -> values.computeIfAbsent(field.getKey(), path -> new HashSet<>())
-                        .add(value)));
+        Stream.concat(ofPlace, ofRequests)
+                .forEach(field -> field.getValue().stream()
+                        .filter(value -> WrittenTime.readingsOf(value).isEmpty())
+                        .forEach(value -> values.computeIfAbsent(field.getKey(), path -> new HashSet<>())
+                                .add(value)));
         return values;
     }
 

@@ -98,8 +98,9 @@ public final class FailureText {
             return rule + "Not each " + namesOf(untried) + " was tried.";
         }
         if (ReplayJudgement.isAllSeen(runs, untried)
-                && runs.stream().allMatch(run -> untried.stream()
-                        .allMatch(kind -> run.scope().extentOf(kind) == Extent.NOT_APPLICABLE))) {
+                && runs.stream()
+                        .allMatch(run -> untried.stream()
+                                .allMatch(kind -> run.scope().extentOf(kind) == Extent.NOT_APPLICABLE))) {
             return rule + "No " + namesOf(untried) + " applies to this application, so nothing was tested."
                     + " Name another kind in faults.";
         }

@@ -53,8 +53,9 @@ public record ReplayJudgement(Demands demands, Set<FaultKind> guarded, boolean i
     }
 
     private static Stream<Violation> under(List<Report> runs, Set<FaultKind> kinds) {
-        return runs.stream().flatMap(run -> run.violations().stream()
-                .filter(one -> !Collections.disjoint(run.kindsOf(one), kinds)));
+        return runs.stream()
+                .flatMap(
+                        run -> run.violations().stream().filter(one -> !Collections.disjoint(run.kindsOf(one), kinds)));
     }
 
     /** Returns the findings of the guarded kinds that the annotation does not allow. */
@@ -69,15 +70,13 @@ public record ReplayJudgement(Demands demands, Set<FaultKind> guarded, boolean i
 
     private boolean isUnmet(Violation one) {
         String name = one.target().name();
-        boolean isAllowed =
-                switch (one.guarantee()) {
-                    case EXACTLY_ONCE -> true;
-                    case AT_LEAST_ONCE -> demands.atLeastOnce().contains(name);
-                    case DEAD_LETTER -> demands.deadLetters();
-                    case NOT_SEEN ->
-                        demands.notSeen().contains(name) && !one.traits().contains(Violation.Trait.UNCONFIRMED);
-                    case DUPLICATED, CHANGED, LOST -> false;
-                };
+        boolean isAllowed = switch (one.guarantee()) {
+            case EXACTLY_ONCE -> true;
+            case AT_LEAST_ONCE -> demands.atLeastOnce().contains(name);
+            case DEAD_LETTER -> demands.deadLetters();
+            case NOT_SEEN -> demands.notSeen().contains(name) && !one.traits().contains(Violation.Trait.UNCONFIRMED);
+            case DUPLICATED, CHANGED, LOST -> false;
+        };
         return !isAllowed && (isStrict || !one.isDoubt());
     }
 }

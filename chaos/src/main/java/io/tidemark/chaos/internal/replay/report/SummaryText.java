@@ -116,9 +116,10 @@ final class SummaryText {
                 .filter(test -> !test.gaps().needsMoreInput().isEmpty())
                 .count();
         Map<List<String>, List<String>> mistakesByTests = new LinkedHashMap<>();
-        testsByText(run, test -> test.gaps().needsMoreInput()).forEach((mistake, tests) -> mistakesByTests
-                .computeIfAbsent(tests, first -> new ArrayList<>())
-                .add(mistake));
+        testsByText(run, test -> test.gaps().needsMoreInput())
+                .forEach((mistake, tests) -> mistakesByTests
+                        .computeIfAbsent(tests, first -> new ArrayList<>())
+                        .add(mistake));
         mistakesByTests.forEach((tests, mistakes) -> lines.add("Needs more input: the records are too few to show "
                 + String.join(", or ", mistakes) + "." + scope(tests, disturbed)));
         if (disturbed > 0) {
@@ -134,8 +135,9 @@ final class SummaryText {
     private static Map<String, List<String>> testsByText(RunSummary run, Function<TestSummary, List<String>> texts) {
         Map<String, List<String>> tests = new LinkedHashMap<>();
         for (TestSummary test : run.tests()) {
-            texts.apply(test).forEach(text -> tests.computeIfAbsent(text, first -> new ArrayList<>())
-                    .add(test.name()));
+            texts.apply(test)
+                    .forEach(text -> tests.computeIfAbsent(text, first -> new ArrayList<>())
+                            .add(test.name()));
         }
         return tests;
     }

@@ -115,7 +115,8 @@ public record TestSummary(
     }
 
     boolean isUnfinished() {
-        return rows.stream().flatMap(row -> row.cells().stream()).anyMatch(cell -> cell.extent()
-                .isUnfinished());
+        return rows.stream()
+                .flatMap(row -> row.cells().stream())
+                .anyMatch(cell -> cell.extent().isUnfinished());
     }
 }

@@ -61,8 +61,10 @@ record Answer(String topic, List<Map<String, List<String>>> records) {
             }
         }
         missingField(second, third).ifPresent(text -> all.add(new Difference(text, true)));
-        return all.stream().filter(Difference::isSure).findFirst().or(() -> all.stream()
-                .findFirst());
+        return all.stream()
+                .filter(Difference::isSure)
+                .findFirst()
+                .or(() -> all.stream().findFirst());
     }
 
     /** Returns false for a number that neither stays the same nor moves by the same step with each delivery. */
@@ -71,8 +73,10 @@ record Answer(String topic, List<Map<String, List<String>>> records) {
             return true;
         }
         double twice = 2 * Double.parseDouble(value);
-        return numbersIn(before).anyMatch(one -> numbersIn(later)
-                .anyMatch(other -> Math.abs(one + other - twice) <= 4 * Math.ulp(Math.abs(one) + Math.abs(other))));
+        return numbersIn(before)
+                .anyMatch(one -> numbersIn(later)
+                        .anyMatch(other ->
+                                Math.abs(one + other - twice) <= 4 * Math.ulp(Math.abs(one) + Math.abs(other))));
     }
 
     private static DoubleStream numbersIn(Set<String> values) {

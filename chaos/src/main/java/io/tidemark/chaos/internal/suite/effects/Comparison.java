@@ -169,16 +169,18 @@ final class Comparison {
     private static Map<String, Change> differentAnswers(
             Optional<FirstDelivery> original, List<Write> first, List<Write> second) {
         Map<String, Change> changes = new TreeMap<>();
-        first.stream().map(write -> write.partition().topic()).distinct().forEach(topic -> original.flatMap(
-                        answer -> answer.differenceIn(topic, first, second))
-                .map(difference -> new Change(
-                        Kind.DIFFERENT_ANSWER,
-                        placeOf(topic),
-                        "gave a different answer: " + difference.text(),
-                        difference.isSure()
-                                ? Names.doubtAbout(topic)
-                                : "the number may be measured or drawn anew each time"))
-                .ifPresent(change -> changes.put(change.place(), change)));
+        first.stream()
+                .map(write -> write.partition().topic())
+                .distinct()
+                .forEach(topic -> original.flatMap(answer -> answer.differenceIn(topic, first, second))
+                        .map(difference -> new Change(
+                                Kind.DIFFERENT_ANSWER,
+                                placeOf(topic),
+                                "gave a different answer: " + difference.text(),
+                                difference.isSure()
+                                        ? Names.doubtAbout(topic)
+                                        : "the number may be measured or drawn anew each time"))
+                        .ifPresent(change -> changes.put(change.place(), change)));
         return changes;
     }
 

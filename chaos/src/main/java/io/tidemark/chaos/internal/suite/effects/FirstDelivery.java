@@ -100,9 +100,10 @@ final class FirstDelivery {
             return otherTopic(topic, second).map(text -> new Difference(text, true));
         }
         return answerOf(topic, beforeItCameAgain)
-                .flatMap(first -> answerOf(topic, second).flatMap(repeated -> answerOf(topic, third)
-                        .flatMap(last ->
-                                first.differenceTo(answerOf(topic, sinceThen).orElse(first), repeated, last))))
+                .flatMap(first -> answerOf(topic, second)
+                        .flatMap(repeated -> answerOf(topic, third)
+                                .flatMap(last -> first.differenceTo(
+                                        answerOf(topic, sinceThen).orElse(first), repeated, last))))
                 .map(field -> new Difference("in its record to " + topic + ", " + field.text(), field.isSure()));
     }
 
@@ -139,8 +140,9 @@ final class FirstDelivery {
             }
         };
         // Without an answer, a write has no offset. The account has only the beginning of each batch.
-        writes.stream().filter(write -> !write.isAcknowledged()).forEach(write -> write.records()
-                .forEach(take));
+        writes.stream()
+                .filter(write -> !write.isAcknowledged())
+                .forEach(write -> write.records().forEach(take));
         writes.stream()
                 .filter(Write::isAcknowledged)
                 .collect(Collectors.groupingBy(Write::partition))

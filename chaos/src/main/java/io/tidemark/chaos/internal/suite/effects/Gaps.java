@@ -69,8 +69,9 @@ final class Gaps {
     /** A value that the account lacks differs from all others. */
     private static Stream<Object> valuesOf(Write write) {
         return Stream.concat(
-                        write.records().stream().map(record -> Optional.ofNullable(record.value())
-                                .map(ByteBuffer::wrap)),
+                        write.records().stream()
+                                .map(record ->
+                                        Optional.ofNullable(record.value()).map(ByteBuffer::wrap)),
                         Stream.generate(Object::new))
                 .limit(write.batch().recordCount());
     }

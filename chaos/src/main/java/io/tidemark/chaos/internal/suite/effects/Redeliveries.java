@@ -235,11 +235,13 @@ final class Redeliveries implements AutoCloseable {
         boolean polls = ClusterAccount.connected(cluster).contains(delivery.clientId());
         for (int fetches = 0; polls && fetches < 2; fetches++) {
             When now = ClusterAccount.now(cluster);
-            polls = await(FETCH_MS, () -> account()
-                    .client(delivery.clientId())
-                    .last(ApiKey.FETCH)
-                    .filter(now::isBefore)
-                    .isPresent());
+            polls = await(
+                    FETCH_MS,
+                    () -> account()
+                            .client(delivery.clientId())
+                            .last(ApiKey.FETCH)
+                            .filter(now::isBefore)
+                            .isPresent());
         }
         return polls || leaveOut(delivery, "its consumer did not poll after the test");
     }
@@ -248,11 +250,13 @@ final class Redeliveries implements AutoCloseable {
     private Optional<ReplicaRecord> awaitCommit(Delivery delivery) {
         String name = delivery.partition().toString();
         return LogAccess.lastRecord(cluster, delivery.partition())
-                .filter(record -> await(COMMIT_MS, () -> cluster.group(delivery.groupId())
-                                .snapshotIfPresent()
-                                .filter(group -> group.assigned().contains(name)
-                                        && group.committed().getOrDefault(name, 0L) > record.offset())
-                                .isPresent())
+                .filter(record -> await(
+                                COMMIT_MS,
+                                () -> cluster.group(delivery.groupId())
+                                        .snapshotIfPresent()
+                                        .filter(group -> group.assigned().contains(name)
+                                                && group.committed().getOrDefault(name, 0L) > record.offset())
+                                        .isPresent())
                         || leaveOut(delivery, "no member has committed the last record"))
                 .filter(record -> !isTransactional(delivery));
     }

@@ -35,9 +35,10 @@ final class ClientRows {
     }
 
     private Optional<String> rowOf(Target target, String name) {
-        return owners.computeIfAbsent(target, this::ownerOf).map(owner -> Secrets.KNOWN
-                .hide(owner + Subjects.stable(name) + settingsOf(target) + ofBrokers)
-                .replaceAll("\\p{Cc}+", " "));
+        return owners.computeIfAbsent(target, this::ownerOf)
+                .map(owner -> Secrets.KNOWN
+                        .hide(owner + Subjects.stable(name) + settingsOf(target) + ofBrokers)
+                        .replaceAll("\\p{Cc}+", " "));
     }
 
     private Optional<String> ownerOf(Target target) {

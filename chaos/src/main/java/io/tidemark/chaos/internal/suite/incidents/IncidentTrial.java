@@ -144,8 +144,9 @@ final class IncidentTrial implements AutoCloseable {
         return writesIn(account)
                 .filter(write ->
                         write.isAcknowledged() && Target.Writer.of(write).equals(target))
-                .collect(Collectors.groupingBy(Write::partition, Collectors.summingInt(write -> write.batch()
-                        .recordCount())))
+                .collect(Collectors.groupingBy(
+                        Write::partition,
+                        Collectors.summingInt(write -> write.batch().recordCount())))
                 .values()
                 .stream()
                 .anyMatch(records -> records > 1);
@@ -184,8 +185,9 @@ final class IncidentTrial implements AutoCloseable {
         for (Target target : targetsIn(before)) {
             Stream.of(Incident.values())
                     .filter(kind -> incidents.contains(kind) || !target.canMeet(kind))
-                    .forEach(kind -> placeOf(target, kind).ifPresent(place -> attempt.found()
-                            .add(target.canMeet(kind) ? place : place.with(Cell.Result.IMPOSSIBLE))));
+                    .forEach(kind -> placeOf(target, kind)
+                            .ifPresent(place -> attempt.found()
+                                    .add(target.canMeet(kind) ? place : place.with(Cell.Result.IMPOSSIBLE))));
         }
         try {
             Optional<Hit> hit = incident.result().join();

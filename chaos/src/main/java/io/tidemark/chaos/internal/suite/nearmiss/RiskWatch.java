@@ -127,19 +127,22 @@ public abstract class RiskWatch implements AutoCloseable {
 
     /** Passes each record of a request to a listener, with its partition. */
     final void forEachWritten(ProduceRequest request, BiConsumer<TopicPartition, LogRecord> listener) {
-        request.topicData().forEach(topic -> topic.partitionData().forEach(data -> {
-            TopicPartition partition = new TopicPartition(topicName(topic.name(), topic.topicId()), data.index());
-            forEachRecord(data.records(), record -> listener.accept(partition, record));
-        }));
+        request.topicData()
+                .forEach(topic -> topic.partitionData().forEach(data -> {
+                    TopicPartition partition =
+                            new TopicPartition(topicName(topic.name(), topic.topicId()), data.index());
+                    forEachRecord(data.records(), record -> listener.accept(partition, record));
+                }));
     }
 
     /** Passes each record of an answer to a listener, with its partition. */
     final void forEachFetched(FetchResponse response, BiConsumer<TopicPartition, LogRecord> listener) {
-        response.responses().forEach(topic -> topic.partitions().forEach(data -> {
-            TopicPartition partition =
-                    new TopicPartition(topicName(topic.topic(), topic.topicId()), data.partitionIndex());
-            forEachRecord(data.records(), record -> listener.accept(partition, record));
-        }));
+        response.responses()
+                .forEach(topic -> topic.partitions().forEach(data -> {
+                    TopicPartition partition =
+                            new TopicPartition(topicName(topic.topic(), topic.topicId()), data.partitionIndex());
+                    forEachRecord(data.records(), record -> listener.accept(partition, record));
+                }));
     }
 
     @Override

@@ -43,9 +43,11 @@ final class UnreplicatedWrite extends RiskWatch {
     @Override
     void onMessage(ObservedMessage message) {
         if (message.body() instanceof ProduceRequest request && request.acks() == 1 && partition == null) {
-            request.topicData().forEach(topic -> topic.partitionData()
-                    .forEach(data -> onRequest(
-                            message, new TopicPartition(topicName(topic.name(), topic.topicId()), data.index()))));
+            request.topicData()
+                    .forEach(topic -> topic.partitionData()
+                            .forEach(data -> onRequest(
+                                    message,
+                                    new TopicPartition(topicName(topic.name(), topic.topicId()), data.index()))));
         } else if (message.body() instanceof ProduceResponse response
                 && partition != null
                 && clientId.equals(message.clientId())) {

@@ -73,9 +73,10 @@ final class IncidentTable {
                 .toList());
         rows.forEach((name, cells) -> lines.add(Stream.concat(
                         Stream.of(Html.shortened(name, LONGEST_ROW)),
-                        columns.stream().map(incident -> cells.getOrDefault(
-                                        incident, new Cell(name, incident, Cell.Result.NOT_HIT, 0))
-                                .shown()))
+                        columns.stream()
+                                .map(incident -> cells.getOrDefault(
+                                                incident, new Cell(name, incident, Cell.Result.NOT_HIT, 0))
+                                        .shown()))
                 .toList()));
         return lines;
     }
@@ -105,8 +106,9 @@ final class IncidentTable {
                                 .orElseThrow() + "s")
                 .collect(Collectors.joining());
         return Stream.concat(
-                        lines.stream().map(line -> String.format(format, line.toArray())
-                                .stripTrailing()),
+                        lines.stream()
+                                .map(line ->
+                                        String.format(format, line.toArray()).stripTrailing()),
                         legend().stream().map(line -> "  " + line))
                 .collect(Collectors.joining("\n", "", "\n"));
     }

@@ -29,14 +29,13 @@ public record Observation(
     }
 
     static Observation of(String sentence, Judgement.Finding finding) {
-        Section section =
-                switch (finding.kind()) {
-                    case DIFFERENT_ANSWER, DAMAGE -> Section.HARM;
-                    case DUPLICATE -> Section.REPEAT;
-                    case RISK -> Section.RISK;
-                    case OF_TEST -> Section.OF_TEST;
-                    case GAP -> Section.GAP;
-                };
+        Section section = switch (finding.kind()) {
+            case DIFFERENT_ANSWER, DAMAGE -> Section.HARM;
+            case DUPLICATE -> Section.REPEAT;
+            case RISK -> Section.RISK;
+            case OF_TEST -> Section.OF_TEST;
+            case GAP -> Section.GAP;
+        };
         return new Observation(section, sentence, finding.kind(), finding.subject(), finding.cure(), "", "");
     }
 

@@ -99,9 +99,10 @@ public final class TestFindings implements BiConsumer<String, String> {
         met.forEach(habit -> entries.accept(MET, habit));
         cells.forEach(cell -> entries.accept(CELL, cell.text()));
         stallsMs.forEach(ms -> entries.accept(STALL, ms.toString()));
-        observations().forEach(seen -> seen.about(Secrets.KNOWN.hide(seen.subject()))
-                .withCure(Secrets.KNOWN.hide(seen.cure()))
-                .publish(entries));
+        observations()
+                .forEach(seen -> seen.about(Secrets.KNOWN.hide(seen.subject()))
+                        .withCure(Secrets.KNOWN.hide(seen.cure()))
+                        .publish(entries));
     }
 
     public synchronized List<Cell> cells() {

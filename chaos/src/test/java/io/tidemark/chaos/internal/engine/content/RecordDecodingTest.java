@@ -99,10 +99,14 @@ class RecordDecodingTest {
 
     @Test
     void recordOfAvroHasTheFieldsOfItsSchema() {
-        decoders.put("bills", value -> new GenericRecordBuilder(
-                        SchemaBuilder.record("Bill").fields().requiredLong("id").endRecord())
-                .set("id", 7L)
-                .build());
+        decoders.put(
+                "bills",
+                value -> new GenericRecordBuilder(SchemaBuilder.record("Bill")
+                                .fields()
+                                .requiredLong("id")
+                                .endRecord())
+                        .set("id", 7L)
+                        .build());
 
         assertThat(read("bills", OTHER)).isEqualTo(Map.of("value.id", List.of("7")));
     }

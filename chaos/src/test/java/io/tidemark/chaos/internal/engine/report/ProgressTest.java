@@ -28,9 +28,12 @@ class ProgressTest {
             progress.doing("trial 3 of 9");
             progress.outstanding(7);
 
-            await("a line of progress").untilAsserted(() -> assertThat(line.get())
-                    .matches("ExactlyOnce after \\d+ s: .*")
-                    .endsWith("trial 3 of 9; 7 outputs to come; the instances [1] wait for other members to rejoin"));
+            await("a line of progress")
+                    .untilAsserted(
+                            () -> assertThat(line.get())
+                                    .matches("ExactlyOnce after \\d+ s: .*")
+                                    .endsWith(
+                                            "trial 3 of 9; 7 outputs to come; the instances [1] wait for other members to rejoin"));
         }
     }
 
@@ -41,8 +44,9 @@ class ProgressTest {
             progress.onFault("crash after COMMIT", 27);
             progress.onFault("crash before COMMIT", 26);
 
-            await("a line about the second fault").untilAsserted(() -> assertThat(line.get())
-                    .matches("A.one after \\d+ s: fault 2 of 27, about \\d+ s left: crash before COMMIT"));
+            await("a line about the second fault")
+                    .untilAsserted(() -> assertThat(line.get())
+                            .matches("A.one after \\d+ s: fault 2 of 27, about \\d+ s left: crash before COMMIT"));
         }
     }
 }

@@ -51,10 +51,12 @@ class CommittedRecordsIT {
     void forgetsWhatAnUncleanElectionHasLostAndReadsItsOffsetsAgain() throws Exception {
         try (Cluster cluster = Cluster.builder()
                 .brokers(2)
-                .topic("bills", topic -> topic.partitions(1)
-                        .replicationFactor(2)
-                        .config("min.insync.replicas", "1")
-                        .config("unclean.leader.election.enable", "true"))
+                .topic(
+                        "bills",
+                        topic -> topic.partitions(1)
+                                .replicationFactor(2)
+                                .config("min.insync.replicas", "1")
+                                .config("unclean.leader.election.enable", "true"))
                 .start()) {
             PartitionHandle bills = cluster.partition("bills", 0);
             int leader = bills.leader();

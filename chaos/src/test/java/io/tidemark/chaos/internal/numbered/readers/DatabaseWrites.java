@@ -134,9 +134,10 @@ abstract class DatabaseWrites {
             send("create table export_" + (10_017_000 + input) + " as select 1 as id");
         }
 
-        await().pollInSameThread().untilAsserted(() -> assertThat(
-                        instance.write("create table export_?").unread())
-                .contains("more and more new tables"));
+        await().pollInSameThread()
+                .untilAsserted(
+                        () -> assertThat(instance.write("create table export_?").unread())
+                                .contains("more and more new tables"));
     }
 
     private static Write plain(String name, String table) {

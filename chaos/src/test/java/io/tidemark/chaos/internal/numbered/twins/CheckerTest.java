@@ -213,8 +213,10 @@ class CheckerTest extends Scripted {
     @Test
     void tableThatChangesByNoRuleIsAQuestion() {
         learn(n -> put("average", "shop", "" + (30 + 10.0 / ++sequence)));
-        assertThat(questions()).singleElement().satisfies(question -> assertThat(question.difference())
-                .isEqualTo("changes of average.v that follow no rule"));
+        assertThat(questions())
+                .singleElement()
+                .satisfies(question ->
+                        assertThat(question.difference()).isEqualTo("changes of average.v that follow no rule"));
     }
 
     @Test

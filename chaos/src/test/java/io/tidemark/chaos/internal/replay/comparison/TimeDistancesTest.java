@@ -80,10 +80,11 @@ class TimeDistancesTest {
                 time -> LocalDateTime.ofInstant(time, ZoneId.systemDefault()),
                 DateTimeFormatter.ofPattern("yyyyMMddHHmmss").withZone(ZoneId.systemDefault())::format);
 
-        assertThat(forms).allSatisfy(form -> assertThat(findings(Duration.ofDays(30), Duration.ofDays(60), form))
-                .singleElement()
-                .asString()
-                .matches("CHANGED: until is (59|60) days after the run instead of (29|30) days after it"));
+        assertThat(forms)
+                .allSatisfy(form -> assertThat(findings(Duration.ofDays(30), Duration.ofDays(60), form))
+                        .singleElement()
+                        .asString()
+                        .matches("CHANGED: until is (59|60) days after the run instead of (29|30) days after it"));
     }
 
     @Test

@@ -89,10 +89,11 @@ class TrialLoopTest {
     void failedRestartIsOneFindingOfItsFault() {
         Guarantees report = replay(Application.FAILS_TO_RESTART);
 
-        assertThat(report.findings().get(BILLS)).singleElement().satisfies(lack -> assertThat(
-                        lack.difference().text())
-                .startsWith("the application is down")
-                .doesNotContain("patience"));
+        assertThat(report.findings().get(BILLS))
+                .singleElement()
+                .satisfies(lack -> assertThat(lack.difference().text())
+                        .startsWith("the application is down")
+                        .doesNotContain("patience"));
         assertThat(report.findings().get(Guarantees.APPLICATION))
                 .singleElement()
                 .satisfies(finding -> {

@@ -29,12 +29,13 @@ class StoredSummariesTest {
     /** An object may gain fields; everything else is equal. */
     private static void assertContains(JsonValue found, JsonValue expected, String place) {
         if (expected instanceof JsonObject stored && found instanceof JsonObject written) {
-            stored.fields().forEach(field -> assertThat(written.fields())
-                    .as("%s/%s", place, field.getKey())
-                    .filteredOn(other -> other.getKey().equals(field.getKey()))
-                    .singleElement()
-                    .satisfies(
-                            other -> assertContains(other.getValue(), field.getValue(), place + "/" + field.getKey())));
+            stored.fields()
+                    .forEach(field -> assertThat(written.fields())
+                            .as("%s/%s", place, field.getKey())
+                            .filteredOn(other -> other.getKey().equals(field.getKey()))
+                            .singleElement()
+                            .satisfies(other ->
+                                    assertContains(other.getValue(), field.getValue(), place + "/" + field.getKey())));
         } else if (expected instanceof JsonArray stored
                 && found instanceof JsonArray written
                 && stored.elements().size() == written.elements().size()) {

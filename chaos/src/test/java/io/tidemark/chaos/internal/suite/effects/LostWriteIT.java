@@ -107,9 +107,11 @@ class LostWriteIT {
                 },
                 task -> new Thread(task).start());
         cluster.clients().producer(String.class, String.class).send(new ProducerRecord<>("orders", "order-1"));
-        await("the commit").atMost(Duration.ofMinutes(1)).until(() -> cluster.group("mailer")
-                .snapshotIfPresent()
-                .filter(group -> group.committed().getOrDefault("orders-0", 0L) > 0)
-                .isPresent());
+        await("the commit")
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> cluster.group("mailer")
+                        .snapshotIfPresent()
+                        .filter(group -> group.committed().getOrDefault("orders-0", 0L) > 0)
+                        .isPresent());
     }
 }

@@ -131,9 +131,10 @@ class ProducerWritesIT {
         Map<String, String> config = Map.of("client.id", "mailer", "group.id", "mailer", "enable.auto.commit", "false");
         Consumer<String, String> orders = cluster.clients().consumer(String.class, String.class, config);
         orders.subscribe(List.of("orders"));
-        await("the order").pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> !orders.poll(
-                        Duration.ofMillis(50))
-                .isEmpty());
+        await("the order")
+                .pollInSameThread()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> !orders.poll(Duration.ofMillis(50)).isEmpty());
         send(ofApplication(Map.of("retries", "0", "enable.idempotence", "false")), "a");
         cluster.close();
 

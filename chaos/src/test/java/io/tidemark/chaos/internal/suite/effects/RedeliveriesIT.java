@@ -305,9 +305,10 @@ class RedeliveriesIT {
             When start = ClusterAccount.now(saved);
             Consumer<String, String> billing = saved.clients().consumer(String.class, String.class);
             billing.subscribe(List.of("orders"));
-            await("the orders").pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> !billing.poll(
-                            Duration.ofMillis(50))
-                    .isEmpty());
+            await("the orders")
+                    .pollInSameThread()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> !billing.poll(Duration.ofMillis(50)).isEmpty());
             Account account = ClusterAccount.of(saved);
 
             assertThat(Gaps.earlierRecords(account, start, account.deliveries().get(0), 1))

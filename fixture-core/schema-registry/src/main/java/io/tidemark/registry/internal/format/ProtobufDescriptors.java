@@ -52,8 +52,9 @@ final class ProtobufDescriptors {
                 .setName("default")
                 .setSyntax(isProto3 ? "proto3" : "proto2")
                 .addAllDependency(parsed.getImports().stream().map(this::string).toList());
-        parsed.getPublicImports().forEach(name -> file.addPublicDependency(file.getDependencyCount())
-                .addDependency(string(name)));
+        parsed.getPublicImports()
+                .forEach(name ->
+                        file.addPublicDependency(file.getDependencyCount()).addDependency(string(name)));
         Optional.ofNullable(parsed.getPackageName()).ifPresent(file::setPackage);
         setOptions(parsed.getOptions(), file.getOptionsBuilder());
         for (TypeElement type : parsed.getTypes()) {

@@ -22,8 +22,9 @@ record ProtobufDetails(Map<String, ProtobufDetails> children) {
         file.addOption(text, text.tree().getOptions());
         text.tree().getTypes().forEach(type -> file.addType(text, type));
         text.tree().getExtendDeclarations().forEach(extend -> file.addExtend(text, extend));
-        text.tree().getServices().forEach(service -> file.child(service.getName())
-                .addService(text, service));
+        text.tree()
+                .getServices()
+                .forEach(service -> file.child(service.getName()).addService(text, service));
         return file;
     }
 

@@ -35,20 +35,22 @@ record ApicurioApi(SchemaStore store) {
         routes.add("GET", version, call -> metadata(version(call)));
         addContent(routes, version, "/content", this::version);
         addContent(routes, ROOT + "/ids/contentIds/*", "", call -> store.state().withId(call.id(), SubjectName.of("")));
-        addContent(routes, ROOT + "/ids/globalIds/*", "", call -> store.state()
-                .withGlobalId(call.id(), call.path().toString()));
+        addContent(
+                routes,
+                ROOT + "/ids/globalIds/*",
+                "",
+                call -> store.state().withGlobalId(call.id(), call.path().toString()));
     }
 
     /** Returns the body of an error (RFC 9457). */
     static JsonValue problem(RegistryException e) {
-        String name =
-                switch (e.error()) {
-                    case SUBJECT_NOT_FOUND -> "ArtifactNotFoundException";
-                    case VERSION_NOT_FOUND -> "VersionNotFoundException";
-                    case SCHEMA_NOT_FOUND -> "ContentNotFoundException";
-                    case INCOMPATIBLE -> "RuleViolationException";
-                    default -> e.error().name();
-                };
+        String name = switch (e.error()) {
+            case SUBJECT_NOT_FOUND -> "ArtifactNotFoundException";
+            case VERSION_NOT_FOUND -> "VersionNotFoundException";
+            case SCHEMA_NOT_FOUND -> "ContentNotFoundException";
+            case INCOMPATIBLE -> "RuleViolationException";
+            default -> e.error().name();
+        };
         return problem(status(e), name, e);
     }
 
@@ -69,10 +71,13 @@ record ApicurioApi(SchemaStore store) {
 
     private void addContent(Routes routes, String path, String content, Function<RestCall, SchemaVersion> find) {
         routes.add("GET", path + content, call -> content(call, find.apply(call)));
-        routes.add("GET", path + "/references", call -> find.apply(call).schema().references().stream()
-                .map(reference ->
-                        coordinates(reference.subject(), reference.version()).with("name", reference.name()))
-                .toList());
+        routes.add(
+                "GET",
+                path + "/references",
+                call -> find.apply(call).schema().references().stream()
+                        .map(reference -> coordinates(reference.subject(), reference.version())
+                                .with("name", reference.name()))
+                        .toList());
     }
 
     private String content(RestCall call, SchemaVersion version) {

@@ -49,9 +49,10 @@ record ConfluentApi(SchemaStore store) {
         routes.add(
                 "GET",
                 "/schemas/ids/*/versions",
-                call -> call.page(usesOfId(call).map(version -> JsonObject.EMPTY
-                        .with("subject", version.subject())
-                        .with("version", version.version()))));
+                call -> call.page(usesOfId(call)
+                        .map(version -> JsonObject.EMPTY
+                                .with("subject", version.subject())
+                                .with("version", version.version()))));
         routes.add(
                 "GET",
                 "/schemas/guids/*",

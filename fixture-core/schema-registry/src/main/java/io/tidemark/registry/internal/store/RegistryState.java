@@ -169,9 +169,11 @@ public final class RegistryState {
     private Optional<SchemaVersion> likeliest(String usualSubject, Term... terms) {
         return firstOfContexts(
                         terms, (term, context) -> index.first(term, new SubjectName(context, usualSubject).toString()))
-                .or(() -> firstOfContexts(terms, (term, context) -> index.with(term)
-                        .filter(new SubjectName(context, "")::isInContext)
-                        .findFirst()));
+                .or(() -> firstOfContexts(
+                        terms,
+                        (term, context) -> index.with(term)
+                                .filter(new SubjectName(context, "")::isInContext)
+                                .findFirst()));
     }
 
     private Optional<SchemaVersion> firstOfContexts(

@@ -66,8 +66,11 @@ final class Compaction {
     }
 
     private static void expectOffsets(PartitionHandle partition, LongStream offsets) {
-        Story.expect("list of offsets", offsets.boxed().toList(), () -> partition.committedRecords().stream()
-                .map(ReplicaRecord::offset)
-                .toList());
+        Story.expect(
+                "list of offsets",
+                offsets.boxed().toList(),
+                () -> partition.committedRecords().stream()
+                        .map(ReplicaRecord::offset)
+                        .toList());
     }
 }

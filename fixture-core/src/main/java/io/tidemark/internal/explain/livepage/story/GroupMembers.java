@@ -31,10 +31,12 @@ final class GroupMembers {
 
     void join(String name) {
         // The first search for a coordinator creates its topic.
-        Story.expect("error of FindCoordinator", ErrorCode.NONE, () -> cluster.broker(
-                        cluster.partition(Story.TOPIC, 0).leader())
-                .send(new FindCoordinatorRequest().setCoordinatorKeys(List.of(GROUP)))
-                .error());
+        Story.expect(
+                "error of FindCoordinator",
+                ErrorCode.NONE,
+                () -> cluster.broker(cluster.partition(Story.TOPIC, 0).leader())
+                        .send(new FindCoordinatorRequest().setCoordinatorKeys(List.of(GROUP)))
+                        .error());
         ConsumerGroupHeartbeatRequest heartbeat = new ConsumerGroupHeartbeatRequest()
                 .setGroupId(GROUP)
                 .setMemberId(name)

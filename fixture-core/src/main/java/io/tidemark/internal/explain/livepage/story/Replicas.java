@@ -24,12 +24,14 @@ final class Replicas {
     }
 
     void stall(int followerId) {
-        stalls.computeIfAbsent(followerId, id -> partition
-                .cluster()
-                .requests()
-                .replicationOf(id)
-                .topic(partition.topic())
-                .stall());
+        stalls.computeIfAbsent(
+                followerId,
+                id -> partition
+                        .cluster()
+                        .requests()
+                        .replicationOf(id)
+                        .topic(partition.topic())
+                        .stall());
     }
 
     void release(int followerId) {
@@ -38,9 +40,12 @@ final class Replicas {
 
     /** Waits for the log end offsets of the three brokers, and for the leader's high watermark. */
     void expect(List<Integer> logEndOffsets, long highWatermark) {
-        Story.expect("end of the logs", logEndOffsets, () -> Stream.of(1, 2, 3)
-                .map(id -> (int) partition.logEndOffset(id))
-                .toList());
+        Story.expect(
+                "end of the logs",
+                logEndOffsets,
+                () -> Stream.of(1, 2, 3)
+                        .map(id -> (int) partition.logEndOffset(id))
+                        .toList());
         Story.expect("high watermark", highWatermark, partition::highWatermark);
     }
 }

@@ -36,12 +36,11 @@ final class CoordinatorLoading {
         if (finished.getOrDefault(partition, -1) == leaderEpoch) {
             return false;
         }
-        ErrorCode answer =
-                switch (partition.topic()) {
-                    case InternalTopics.CONSUMER_OFFSETS -> askForGroup(idIn(partition, partitionCount));
-                    case InternalTopics.TRANSACTION_STATE -> askForTransaction(idIn(partition, partitionCount));
-                    default -> ErrorCode.NONE;
-                };
+        ErrorCode answer = switch (partition.topic()) {
+            case InternalTopics.CONSUMER_OFFSETS -> askForGroup(idIn(partition, partitionCount));
+            case InternalTopics.TRANSACTION_STATE -> askForTransaction(idIn(partition, partitionCount));
+            default -> ErrorCode.NONE;
+        };
         if (answer == ErrorCode.COORDINATOR_LOAD_IN_PROGRESS
                 || answer == ErrorCode.NOT_COORDINATOR
                 || answer == ErrorCode.COORDINATOR_NOT_AVAILABLE) {

@@ -88,7 +88,8 @@ final class KafkaSecurity {
         }
         properties.merge(BrokerConfigs.SUPER_USERS, ANONYMOUS, (users, nodes) -> users + ";" + nodes);
         properties.computeIfPresent(
-                BrokerConfigs.LISTENER_SECURITY_PROTOCOL_MAP, (name, protocols) -> Arrays.stream(protocols.split(","))
+                BrokerConfigs.LISTENER_SECURITY_PROTOCOL_MAP,
+                (name, protocols) -> Arrays.stream(protocols.split(","))
                         .map(this::withoutLoginOfNodes)
                         .collect(Collectors.joining(",")));
     }

@@ -93,11 +93,12 @@ public final class ReplicaOffsets {
 
     private List<Assigned> assigned(MetadataReport metadata) {
         List<Assigned> assigned = new ArrayList<>();
-        metadata.topics().forEach((name, topic) -> topic.partitions().forEach((number, registration) -> {
-            if (registration.replicas().contains(brokerId)) {
-                assigned.add(new Assigned(new TopicPartition(name, number), topic, registration));
-            }
-        }));
+        metadata.topics()
+                .forEach((name, topic) -> topic.partitions().forEach((number, registration) -> {
+                    if (registration.replicas().contains(brokerId)) {
+                        assigned.add(new Assigned(new TopicPartition(name, number), topic, registration));
+                    }
+                }));
         return assigned;
     }
 
@@ -113,9 +114,11 @@ public final class ReplicaOffsets {
                                     .setTimestamp(LATEST))));
         }
         Map<TopicPartition, ListOffsetsPartitionResponse> ends = new HashMap<>();
-        client.ask(request, ListOffsetsResponse.class).topics().forEach(topic -> topic.partitions().stream()
-                .filter(end -> end.errorCode() == ErrorCode.NONE.code())
-                .forEach(end -> ends.put(new TopicPartition(topic.name(), end.partitionIndex()), end)));
+        client.ask(request, ListOffsetsResponse.class)
+                .topics()
+                .forEach(topic -> topic.partitions().stream()
+                        .filter(end -> end.errorCode() == ErrorCode.NONE.code())
+                        .forEach(end -> ends.put(new TopicPartition(topic.name(), end.partitionIndex()), end)));
         return ends;
     }
 

@@ -174,9 +174,10 @@ abstract class ExistingClusterContract {
                     () -> cluster.removeBroker(1),
                     () -> cluster.clock().advance(Duration.ofDays(8)));
 
-            assertThat(refused).allSatisfy(call -> assertThatExceptionOfType(UnsupportedByBackendException.class)
-                    .isThrownBy(call)
-                    .withMessageContaining("running backend"));
+            assertThat(refused)
+                    .allSatisfy(call -> assertThatExceptionOfType(UnsupportedByBackendException.class)
+                            .isThrownBy(call)
+                            .withMessageContaining("running backend"));
             assertThat(server).hasRunningNodes(1, 2, 3, 1001);
         }
     }
@@ -202,9 +203,9 @@ abstract class ExistingClusterContract {
             write(cluster, "written", "second");
             assertThat(cluster.topic("read")).hasRecords(1);
             assertThat(cluster.topic("salaries").exists()).isTrue();
-            AssertionError failure =
-                    catchThrowableOfType(AssertionError.class, () -> assertThat(cluster.partition("asserted", 0))
-                            .hasLeaderEpoch(7));
+            AssertionError failure = catchThrowableOfType(
+                    AssertionError.class,
+                    () -> assertThat(cluster.partition("asserted", 0)).hasLeaderEpoch(7));
 
             Evidence evidence = Evidence.of(cluster, "a test", failure);
 

@@ -79,12 +79,14 @@ final class Installation {
     /** Puts the drop-in around the tests of Jupiter. */
     private static synchronized void ofJupiter() {
         if (isOn()) {
-            ofRunner("adds no evidence to the tests of Jupiter", () -> Patch.of(
-                            "org.junit.jupiter.engine.extension",
-                            "MutableExtensionRegistry",
-                            "ExtensionRegistry",
-                            JUnitEdits.defaultExtension(HOOKS + ".JupiterHook"))
-                    .using("registerExtension()"));
+            ofRunner(
+                    "adds no evidence to the tests of Jupiter",
+                    () -> Patch.of(
+                                    "org.junit.jupiter.engine.extension",
+                                    "MutableExtensionRegistry",
+                                    "ExtensionRegistry",
+                                    JUnitEdits.defaultExtension(HOOKS + ".JupiterHook"))
+                            .using("registerExtension()"));
         }
     }
 

@@ -16,8 +16,9 @@ public final class SpockHook implements IGlobalExtension {
 
     @Override
     public void visitSpec(SpecInfo spec) {
-        spec.getAllFeatures().forEach(feature -> feature.getFeatureMethod()
-                .addInterceptor(method -> around(method, spec.getReflection(), feature.getName())));
+        spec.getAllFeatures()
+                .forEach(feature -> feature.getFeatureMethod()
+                        .addInterceptor(method -> around(method, spec.getReflection(), feature.getName())));
     }
 
     @Override

@@ -85,10 +85,14 @@ public final class JUnitEdits {
 
     /** Lets {@code ParentRunner.classBlock} of JUnit 4 return {@code Wrapper.aroundClass(statement, description)}. */
     public static Patch.Edit aroundEachClass(String wrapper) {
-        return beforeReturn("classBlock", code -> code.aload(0)
-                .invokevirtual(
-                        ClassDesc.of("org.junit.runner.Runner"), "getDescription", MethodTypeDesc.of(DESCRIPTION))
-                .invokestatic(ClassDesc.of(wrapper), "aroundClass", AROUND));
+        return beforeReturn(
+                "classBlock",
+                code -> code.aload(0)
+                        .invokevirtual(
+                                ClassDesc.of("org.junit.runner.Runner"),
+                                "getDescription",
+                                MethodTypeDesc.of(DESCRIPTION))
+                        .invokestatic(ClassDesc.of(wrapper), "aroundClass", AROUND));
     }
 
     /** Turns each call {@code target.method(arguments)} of an interface into {@code Hook.method(target, arguments)}. */

@@ -57,8 +57,9 @@ public record Patch(String className, String neighbour, List<Edit> edits, List<S
         byte[] changed = ClassFiles.rewrite(classFile, method -> changeOf(method, matched));
         List<String> missing = Stream.concat(
                         edits.stream().flatMap(edit -> edit.places.stream()).filter(place -> !matched.contains(place)),
-                        members.stream().filter(names -> Arrays.stream(names.split("\\|"))
-                                .noneMatch(declared::contains)))
+                        members.stream()
+                                .filter(names ->
+                                        Arrays.stream(names.split("\\|")).noneMatch(declared::contains)))
                 .toList();
         if (!missing.isEmpty()) {
             throw new IllegalArgumentException(className + " lacks " + missing);

@@ -41,8 +41,9 @@ class TunnelTest {
     void leavesNoThread() {
         Stream.<Closeable>of(there.sink(), broker, alias).forEach(Tunnel::close);
 
-        assertThat(Wait.upTo(30_000, "the end of the threads").until(() -> Thread.getAllStackTraces().keySet().stream()
-                        .noneMatch(thread -> thread.getName().equals("tidemark-relay"))))
+        assertThat(Wait.upTo(30_000, "the end of the threads")
+                        .until(() -> Thread.getAllStackTraces().keySet().stream()
+                                .noneMatch(thread -> thread.getName().equals("tidemark-relay"))))
                 .isTrue();
     }
 

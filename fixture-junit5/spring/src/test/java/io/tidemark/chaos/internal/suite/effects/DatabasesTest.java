@@ -99,8 +99,9 @@ class DatabasesTest {
         databases.changes();
         sql.execute("update basket set coupons = array[5]");
 
-        assertThat(databases.changes()).singleElement().matches(change -> !change.doubt()
-                .isEmpty());
+        assertThat(databases.changes())
+                .singleElement()
+                .matches(change -> !change.doubt().isEmpty());
     }
 
     @Test
