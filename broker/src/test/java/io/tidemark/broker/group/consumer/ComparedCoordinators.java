@@ -123,33 +123,25 @@ public final class ComparedCoordinators {
     }
 
     private static String normalized(@Nullable ApiMessage value) {
-        switch (value) {
-            case ConsumerGroupMetadataValue group -> {
-                return epoch(group.epoch(), group.metadataHash());
-            }
-            case ShareGroupMetadataValue group -> {
-                return epoch(group.epoch(), group.metadataHash());
-            }
-            case StreamsGroupMetadataValue group -> {
-                return epoch(group.epoch(), group.metadataHash()) + ", topology " + group.validatedTopologyEpoch()
+        return switch (value) {
+            case ConsumerGroupMetadataValue group -> epoch(group.epoch(), group.metadataHash());
+            case ShareGroupMetadataValue group -> epoch(group.epoch(), group.metadataHash());
+            case StreamsGroupMetadataValue group ->
+                epoch(group.epoch(), group.metadataHash()) + ", topology " + group.validatedTopologyEpoch()
                         + ", configs " + group.lastAssignmentConfigs();
-            }
-            case ConsumerGroupCurrentMemberAssignmentValue member -> {
-                return member.memberEpoch() + ", " + member.previousMemberEpoch() + ", " + member.state()
+            case ConsumerGroupCurrentMemberAssignmentValue member ->
+                member.memberEpoch() + ", " + member.previousMemberEpoch() + ", " + member.state()
                         + ", assigned "
                         + epochs(member.assignedPartitions()) + ", revoking "
                         + epochs(member.partitionsPendingRevocation());
-            }
             case ConsumerGroupTargetAssignmentMemberValue target -> {
                 Map<Uuid, Set<Integer>> partitions = new TreeMap<>();
                 target.topicPartitions()
                         .forEach(topic -> partitions.put(topic.topicId(), new TreeSet<>(topic.partitions())));
-                return partitions.toString();
+                yield partitions.toString();
             }
-            case null, default -> {
-                return String.valueOf(value);
-            }
-        }
+            case null, default -> String.valueOf(value);
+        };
     }
 
     private static String epoch(int epoch, long hash) {

@@ -1,5 +1,6 @@
 package io.tidemark.junit5.internal.extension;
 
+import io.tidemark.chaos.internal.suite.MethodChecks;
 import io.tidemark.chaos.internal.suite.repeat.CheckedTest;
 import io.tidemark.chaos.internal.suite.report.RunSettings;
 import io.tidemark.internal.explain.failure.FailureEvidence;
@@ -7,11 +8,13 @@ import io.tidemark.junit5.internal.evidence.JupiterEvidence;
 import io.tidemark.junit5.internal.nested.ClientsLoader;
 import io.tidemark.junit5.internal.nested.NestedInvocation;
 import io.tidemark.junit5.internal.nested.NestedTestRun;
+import io.tidemark.settings.Habit;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -28,6 +31,11 @@ import org.opentest4j.TestAbortedException;
 public record JupiterTest(ExtensionContext context, Supplier<ClassLoader> classes, Supplier<Optional<String>> obstacles)
         implements CheckedTest {
     private static final String TIMEOUT = "junit.jupiter.execution.timeout.default";
+
+    /** Returns the checks of this test. They are created here, so that a test without checks loads no interface of theirs. */
+    MethodChecks checks(Set<Habit> habits, String incidents) {
+        return new MethodChecks(this, habits, incidents, TestChecks.hasOwnFaults(context));
+    }
 
     @Override
     public RunSettings settings() {

@@ -189,7 +189,7 @@ public final class KafkaClusterExtension
             throws Throwable {
         if (isInCharge(context)) {
             Replays.beforeMethod(context, plainScopeOf(context)::allInReach);
-            TestChecks.around(context, plainScopeOf(context), runOf(context), invocation::proceed);
+            TestChecks.around(context, plainScopeOf(context), runOf(context), invocation);
         } else {
             invocation.proceed();
         }

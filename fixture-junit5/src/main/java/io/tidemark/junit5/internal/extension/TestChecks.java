@@ -2,7 +2,6 @@ package io.tidemark.junit5.internal.extension;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
-import io.tidemark.chaos.internal.engine.run.TestBody;
 import io.tidemark.chaos.internal.suite.MethodChecks;
 import io.tidemark.chaos.internal.suite.report.RunSettings;
 import io.tidemark.junit5.KillEverywhere;
@@ -18,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ExtensionContext.Namespace;
+import org.junit.jupiter.api.extension.InvocationInterceptor.Invocation;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
@@ -32,7 +32,8 @@ public final class TestChecks {
     private TestChecks() {}
 
     /** Runs the test method. The runs of {@link KillEverywhere} depend on each other, so they have no checks. */
-    static void around(ExtensionContext context, TestScope scope, TestRunState run, TestBody method) throws Throwable {
+    static void around(ExtensionContext context, TestScope scope, TestRunState run, Invocation<Void> method)
+            throws Throwable {
         Map<Cluster, NearMisses> clusters = scope.nearMissesInReach();
         NearMisses ofRun = new RunSettings(context::getConfigurationParameter).nearMisses();
         clusters.replaceAll((cluster, declared) -> declared == NearMisses.DEFAULT ? ofRun : declared);
@@ -44,14 +45,14 @@ public final class TestChecks {
                         .isEmpty();
         if (clusters.values().stream().allMatch(each -> each == NearMisses.IGNORE && isPlain)
                 || AnnotationSupport.isAnnotated(context.getRequiredTestMethod(), KillEverywhere.class)) {
-            method.run();
+            method.proceed();
             return;
         }
         JupiterTest test = new JupiterTest(
                 context, () -> run.copyOf(context.getRequiredTestClass().getClassLoader()), Optional::empty);
-        MethodChecks checks = new MethodChecks(test, habits, incidents, hasOwnFaults(context));
+        MethodChecks checks = test.checks(habits, incidents);
         context.getStore(NAMESPACE).put(TestChecks.class, checks);
-        checks.around(clusters, method);
+        checks.around(clusters, method::proceed);
     }
 
     /** Returns the habits of the run, without those that {@link WithoutHabits} spares the test or a class around it. */
