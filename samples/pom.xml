@@ -12,7 +12,6 @@
   <description>Tests that a user would write, each one a story.</description>
 
   <properties>
-    <maven.main.skip>true</maven.main.skip>
     <module.name>io.tidemark.samples</module.name>
     <!-- What a user brings of their own. The rest of the build keeps its versions, as published jars do. -->
     <user.kafka.clients.version>${kafka.clients.version}</user.kafka.clients.version>

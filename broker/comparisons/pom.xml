@@ -13,7 +13,6 @@
   <description>What needs Apache Kafka's own server jars, kept away from every other class path: its broker and tools on our files, ours on its, and the same requests to both.</description>
 
   <properties>
-    <maven.main.skip>true</maven.main.skip>
     <module.name>io.tidemark.beside</module.name>
     <!-- Of everything of Apache Kafka's on this module's class path. -->
     <beside.kafka.version>${kafka.version}</beside.kafka.version>

@@ -13,7 +13,6 @@
   <description>Runs Apache Kafka's test suites and command-line tools, from their published jars, against Tidemark.</description>
 
   <properties>
-    <maven.main.skip>true</maven.main.skip>
     <module.name>io.tidemark.conformance</module.name>
     <!-- The newest release whose test kit runs from published jars alone. -->
     <suites.version>4.3.1</suites.version>

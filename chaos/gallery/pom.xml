@@ -13,7 +13,6 @@
   <description>Correct and subtly wrong applications, on which the verdicts of ExactlyOnce are tested.</description>
 
   <properties>
-    <maven.main.skip>true</maven.main.skip>
     <module.name>io.tidemark.gallery</module.name>
     <spring.boot.version>4.2.1</spring.boot.version>
   </properties>

@@ -13,7 +13,6 @@
   <description>The test of a sink connector.</description>
 
   <properties>
-    <maven.main.skip>true</maven.main.skip>
     <module.name>io.tidemark.samples.connect</module.name>
     <worker.jars>${project.basedir}/../../chaos/connect/target/kafka</worker.jars>
   </properties>

@@ -13,7 +13,6 @@
   <description>A Micronaut application under @MicronautTest. Built by -Pframeworks only.</description>
 
   <properties>
-    <maven.main.skip>true</maven.main.skip>
     <module.name>io.tidemark.samples.micronaut</module.name>
     <micronaut.version>4.10.8</micronaut.version>
     <micronaut.core.version>4.10.15</micronaut.core.version>

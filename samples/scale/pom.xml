@@ -13,7 +13,6 @@
   <description>Two hundred tests with a cluster of their own each, beside five classes on Spring's embedded Kafka. Built by -Pscale only.</description>
 
   <properties>
-    <maven.main.skip>true</maven.main.skip>
     <bench.pairs>3</bench.pairs>
     <module.name>io.tidemark.scale</module.name>
     <!-- Of 4.0.0 to 4.1.1, three embedded nodes did not come up: their controllers died when they told of themselves. -->

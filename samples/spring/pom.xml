@@ -13,7 +13,6 @@
   <description>A Spring Boot application under @SpringBootTest, with JUnit 5 and 4, TestNG and Cucumber. Built by -Pframeworks only.</description>
 
   <properties>
-    <maven.main.skip>true</maven.main.skip>
     <module.name>io.tidemark.samples.spring</module.name>
     <maven.compiler.release>25</maven.compiler.release>
     <spring.boot.version>4.2.1</spring.boot.version>

@@ -13,7 +13,6 @@
   <description>Verdicts on released libraries, from their published jars. Run by .ci/verdicts.</description>
 
   <properties>
-    <maven.main.skip>true</maven.main.skip>
     <module.name>io.tidemark.gallery.libraries</module.name>
     <!-- The libraries were built for kafka-clients 3. -->
     <kafka.clients.version>${old.kafka.clients.version}</kafka.clients.version>
