@@ -13,7 +13,11 @@ export WINEPREFIX=$tools/wine WINEDEBUG=-all WINEDLLOVERRIDES='mscoree=;mshtml=;
 install_windows() {
   mkdir -p "$tools"
   need wine wine64 wine
-  [ -e "$windows_java" ] || from_conda "$tools/windows-jdk-25" --platform win-64 openjdk=25
+  [ -e "$windows_java" ] || from_conda "$tools/windows-jdk-25" --platform win-64 openjdk=25 || {
+    # micromamba would refuse the folder of a failed attempt.
+    rm -rf "$tools/windows-jdk-25"
+    lacks "the Windows build of OpenJDK 25 from conda-forge"
+  }
   [ -d "$WINEPREFIX/drive_c" ] || wine wineboot -i
   need x86_64-w64-mingw32-gcc gcc-mingw-w64-x86-64-win32
   x86_64-w64-mingw32-gcc -Wall -Werror -o "$WINEPREFIX/drive_c/windows/system32/netstat.exe" "$systems/netstat.c" -liphlpapi -lws2_32 -lntdll
