@@ -155,7 +155,7 @@ gradle_verdict() {
   gradle_project verdict 2 samples/docs/first-verdict.md
   gradle_test SUCCESSFUL --tests '*ShopTest'
   grep -qE '^ExactlyOnce(:| after)' "$log" || fail "the console does not show the progress of the verdict"
-  shows 1 'Tidemark: .*, in ShopTest.paysEachOrderOnce'
+  shows 1 '^Tidemark: ShopTest.paysEachOrderOnce$'
   names_page '^  '
 }
 
