@@ -19,6 +19,8 @@ install_windows() {
     lacks "the Windows build of OpenJDK 25 from conda-forge"
   }
   [ -d "$WINEPREFIX/drive_c" ] || wine wineboot -i
+  grep -q GetAnycastIpAddressTable "$WINEPREFIX/drive_c/windows/system32/iphlpapi.dll" ||
+    lacks "a Wine with GetAnycastIpAddressTable, without which Java crashes"
   need x86_64-w64-mingw32-gcc gcc-mingw-w64-x86-64-win32
   x86_64-w64-mingw32-gcc -Wall -Werror -o "$WINEPREFIX/drive_c/windows/system32/netstat.exe" "$systems/netstat.c" -liphlpapi -lws2_32 -lntdll
 } >&2
