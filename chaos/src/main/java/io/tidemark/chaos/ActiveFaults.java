@@ -10,6 +10,8 @@ import io.tidemark.LinkFault;
 import io.tidemark.NodeDisk;
 import io.tidemark.SecurityChange;
 import io.tidemark.ServiceFault;
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.chaos.internal.strikes.Strike;
 import io.tidemark.chaos.internal.time.SystemTime;
 import io.tidemark.internal.audit.Target;
@@ -17,6 +19,7 @@ import io.tidemark.internal.lifecycle.AddressFaults.AddressFault;
 import io.tidemark.internal.lifecycle.NodeRestarts;
 import io.tidemark.internal.lifecycle.Zones;
 import io.tidemark.internal.nodes.faults.FaultTarget;
+import io.tidemark.internal.nodes.node.BrokerFencing;
 import io.tidemark.internal.nodes.node.FaultClaims;
 import io.tidemark.requests.RequestFault;
 import io.tidemark.requests.RequestScopes;
@@ -269,6 +272,32 @@ final class ActiveFaults {
         toHeal.addFault(this::healRequests);
         declared.add(own);
         remember("requests", fault.toString());
+    }
+
+    /** Declares several faults of requests as one, which is triggered if any of them is. */
+    DeclaredFault declared(String name, List<RequestFault> parts) {
+        DeclaredFault own = DeclaredFault.of(
+                name, () -> parts.stream().mapToLong(RequestFault::triggerCount).sum());
+        synchronized (this) {
+            parts.forEach(part -> requestFaults.put(part, own));
+        }
+        toHeal.addFault(this::healRequests);
+        declared.add(own);
+        remember("requests", name);
+        return own;
+    }
+
+    /** The broker stays fenced because the controller refuses its heartbeats. It still gets the metadata. */
+    void fenceBroker(int brokerId) {
+        BrokerFencing fencing =
+                BrokerFencing.of(ClusterInternals.running(cluster).nodes(), brokerId);
+        RequestFault refusal = cluster.requests()
+                .fromNodes(brokerId)
+                .on(ApiKey.BROKER_HEARTBEAT)
+                .answer(ErrorCode.REQUEST_TIMED_OUT);
+        declared("fenceBroker(" + brokerId + ")", List.of(refusal)).state(true);
+        hit();
+        fencing.run();
     }
 
     private boolean exists(String topic, int partition) {

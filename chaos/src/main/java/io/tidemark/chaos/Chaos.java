@@ -168,6 +168,18 @@ public final class Chaos implements AutoCloseable {
         return fault("resume", nodeId, ClusterNode::resume);
     }
 
+    /**
+     * Fences a running broker, as the controller does when heartbeats are missing. On return the broker leads no partition, has left
+     * the ISRs, and knows that. Its connections stay open, and it answers clients with errors such as NOT_LEADER_OR_FOLLOWER. A
+     * partition without another replica in its ISR has no leader. {@link #healRequests()} or a heal ends the fault.
+     *
+     * @throws IllegalStateException if the broker does not run, or is fenced already
+     */
+    public Chaos fenceBroker(int brokerId) {
+        activeFaults.fenceBroker(brokerId);
+        return this;
+    }
+
     /** Cuts the link between two nodes, in both directions. */
     public Chaos cut(int nodeId, int otherId) {
         return linkFault(
@@ -475,6 +487,18 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
+     * Starts a rule for an outage that outlasts the timeouts of clients: the brokers refuse writes and commits with a retriable error.
+     *
+     * <pre>{@code
+     * chaos.outage().lasting(Duration.ofMinutes(3), () -> shop.pay("order-1"));
+     * }</pre>
+     */
+    public OutageRule outage() {
+        return new OutageRule(
+                this, TestMistakes.of(cluster).expectFinalCall("lasting(...) or untilHealed()", OutageRule.class));
+    }
+
+    /**
      * Marks the fault that was declared last as optional: it does not fail the test if it could not happen or is never triggered.
      *
      * <p>Incidents, and faults of requests, of addresses and of services must be triggered. A fault that only sets a condition need not be: a cut
@@ -513,7 +537,7 @@ public final class Chaos implements AutoCloseable {
         return new ChaosLeadership(activeFaults, cluster.leadership());
     }
 
-    /** Returns the faults for a consumer group: rebalances, expired members, a new coordinator. */
+    /** Returns the faults for a consumer group: rebalances, added and expired members, a new coordinator. */
     public ChaosGroup group(String groupId) {
         return new ChaosGroup(this, cluster, groupId);
     }

@@ -30,6 +30,35 @@ public final class ChaosGroup {
     }
 
     /**
+     * Adds a member that subscribes to the topics of the others, takes partitions, and reads and commits nothing. It uses the protocol
+     * and the assignor of the group, and has the client id of the fixture. On return the rebalance has begun.
+     *
+     * <p>Unless the group is classic, its members notice nothing if no partition moves. The test then fails, unless
+     * {@link Chaos#maybe()} follows.
+     *
+     * @throws IllegalArgumentException if the group has no member, or has {@code group.protocol=streams}, or is no group of consumers
+     */
+    public AddedMember addMember() {
+        return AddedMember.to(cluster, groupId, chaos.activeFaults());
+    }
+
+    /**
+     * {@linkplain #addMember() Adds a member}, waits until it has its partitions, and lets it leave, as in a deployment that is rolled
+     * back. The other members must poll in other threads. On return the second rebalance has begun.
+     *
+     * @throws AssertionError if the first rebalance does not end within the timeout of the cluster
+     */
+    public ChaosGroup addAndRemoveMember() {
+        AddedMember member = addMember();
+        try {
+            member.awaitPartitions(AddedMember.timeout(cluster));
+        } finally {
+            member.leave();
+        }
+        return this;
+    }
+
+    /**
      * Removes the members with this {@code client.id} from the group, as if their sessions had timed out. They learn of
      * it at their next heartbeat and rejoin.
      */

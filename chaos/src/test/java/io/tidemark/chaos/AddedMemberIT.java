@@ -1,15 +1,16 @@
 package io.tidemark.chaos;
 
+import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.tidemark.chaos.internal.members.IdleMember;
-import io.tidemark.chaos.internal.members.Subscription;
 import io.tidemark.clients.ShareConsumers;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ShareConsumer;
@@ -23,16 +24,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AddedMemberIT extends ThreeBrokers {
     @ParameterizedTest
     @ValueSource(strings = {"RangeAssignor", "StickyAssignor", "CooperativeStickyAssignor", "consumer"})
-    void takesPartitionsAndGivesThemBack(String assignor) {
+    void takesAPartitionAndGivesItBack(String assignor) {
         String topic = cluster.createTopic(spec -> spec.partitions(2));
-        try (Consumer<String, String> consumer = subscribe(topic, assignor)) {
+        try (Consumer<String, String> consumer = subscribe(topic, assignor);
+                Chaos chaos = Chaos.on(cluster)) {
             pollUntil(consumer, "both partitions", () -> consumer.assignment().size() == 2);
-            try (IdleMember member =
-                    IdleMember.join(cluster, Subscription.of(cluster, topic).orElseThrow())) {
-                pollUntil(consumer, "an assignment", () -> member.assignment().isPresent());
-                assertThat(member.assignment().orElseThrow()).hasSize(1);
-            }
-            assertThat(cluster.group(topic).snapshot().members()).hasSize(1);
+
+            AddedMember member = chaos.group(topic).addMember();
+            var taken = CompletableFuture.supplyAsync(() -> member.awaitPartitions(SOON), Thread::startVirtualThread);
+            pollUntil(consumer, "the end of the rebalance", taken::isDone);
+            assertThat(taken.join()).hasSize(1);
+
+            member.leave();
+            assertThat(cluster.group(topic)).hasMembers(1);
+            assertThat(Thread.getAllStackTraces().keySet())
+                    .noneMatch(thread -> thread.getName().endsWith("member-" + topic));
             pollUntil(
                     consumer,
                     "both partitions again",
@@ -41,40 +47,58 @@ class AddedMemberIT extends ThreeBrokers {
     }
 
     @Test
-    void letsAMemberOfTheApplicationLead() {
+    void leavesTheAssignmentToAMemberOfTheApplication() {
         String topic = cluster.createTopic(spec -> spec.partitions(2));
-        Consumer<String, String> first = subscribe(topic, "RangeAssignor");
-        pollUntil(first, "both partitions", () -> first.assignment().size() == 2);
-        try (IdleMember member =
-                IdleMember.join(cluster, Subscription.of(cluster, topic).orElseThrow())) {
-            await("in the group").until(member::isInGroup);
-            first.close();
-            await("alone").until(() -> member.assignment().isPresent());
+        try (Chaos chaos = Chaos.on(cluster)) {
+            AddedMember member;
+            try (Consumer<String, String> first = subscribe(topic, "RangeAssignor")) {
+                pollUntil(first, "both partitions", () -> first.assignment().size() == 2);
+                member = chaos.group(topic).addMember();
+            }
+            assertThat(member.awaitPartitions(SOON)).as("alone, as the leader").isEmpty();
+
             try (Consumer<String, String> second = subscribe(topic, "RangeAssignor")) {
                 pollUntil(second, "a partition each", () -> second.assignment().size() == 1);
             }
+            cluster.heal();
+            assertThat(cluster.group(topic)).hasMembers(0);
+            assertThatThrownBy(chaos.group(topic)::addMember).hasMessageContaining("has no member");
         }
     }
 
     @Test
-    void joinsAShareGroup() {
+    void joinsAndLeavesAShareGroup() {
         String topic = cluster.createTopic(spec -> spec.partitions(2));
-        try (ShareConsumer<?, ?> worker = (ShareConsumer<?, ?>)
-                ShareConsumers.create(cluster.clients(), String.class, String.class, Map.of("group.id", topic))) {
+        try (ShareConsumer<?, ?> worker = (ShareConsumer<?, ?>) ShareConsumers.create(
+                        cluster.clients(), String.class, String.class, Map.of("group.id", topic));
+                Chaos chaos = Chaos.on(cluster)) {
             worker.subscribe(List.of(topic));
-            await("both partitions").until(() -> {
+            await("both partitions").atMost(SOON).until(() -> {
                 worker.poll(Duration.ofMillis(10));
                 return cluster.group(topic)
                         .snapshotIfPresent()
                         .filter(group -> group.assigned().size() == 2)
                         .isPresent();
             });
-            try (IdleMember member =
-                    IdleMember.join(cluster, Subscription.of(cluster, topic).orElseThrow())) {
-                await("an assignment").until(() -> member.assignment().isPresent());
-                assertThat(member.assignment().orElseThrow()).hasSize(1);
-            }
-            assertThat(cluster.group(topic).snapshot().members()).hasSize(1);
+
+            chaos.group(topic).addAndRemoveMember();
+
+            assertThat(chaos.declared().getFirst().triggerCount()).isOne();
+            assertThat(cluster.group(topic)).hasMembers(1);
+        }
+    }
+
+    @Test
+    void isNotTriggeredIfNoOtherMemberNoticesIt() {
+        String topic = topic();
+        try (Consumer<String, String> consumer = subscribe(topic, "consumer");
+                Chaos chaos = Chaos.on(cluster)) {
+            pollUntil(consumer, "the partition", () -> consumer.assignment().size() == 1);
+
+            chaos.group(topic).addAndRemoveMember();
+
+            assertThat(chaos.declared().getFirst().toString()).contains("never triggered", "moved no partition");
+            chaos.maybe();
         }
     }
 

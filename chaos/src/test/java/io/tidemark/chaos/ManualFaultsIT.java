@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.Producer;
@@ -315,6 +316,26 @@ class ManualFaultsIT {
         RequestFault late = billing.delayJoin(Duration.ofMillis(200)); // only in a classic group
         // docs: end
         List.of(fenced, rebalance, late).forEach(pollUntilMet);
+        chaos.healRequests();
+        AtomicBoolean isOver = new AtomicBoolean();
+        Thread application = Thread.ofPlatform().start(() -> {
+            while (!isOver.get()) {
+                consumer.poll(Duration.ofMillis(50));
+            }
+        });
+        try {
+            // docs: added member
+            AddedMember member = billing.addMember(); // the rebalance has begun
+            List<String> taken = member.awaitPartitions(Duration.ofSeconds(30)); // nobody reads these now
+            member.leave();
+
+            billing.addAndRemoveMember(); // the same in one call
+            // docs: end
+            assertThat(taken).isSubsetOf("orders-0");
+        } finally {
+            isOver.set(true);
+            await("the end of the application").until(() -> !application.isAlive());
+        }
     }
 
     @Test

@@ -49,4 +49,16 @@ class LongOutageIT {
         assertThat(cluster.topic("orders")).hasNoRecords();
     }
     // docs: end
+
+    // docs: outage
+    @Test
+    @ClientClock
+    @KafkaCluster(topics = @Topic(name = "orders"))
+    void orderIsLostForGood(Cluster cluster, Chaos chaos, Producer<String, String> shop) {
+        chaos.outage().lasting(Duration.ofMinutes(3), () -> shop.send(new ProducerRecord<>("orders", "order-1")));
+
+        shop.flush();
+        assertThat(cluster.topic("orders")).hasNoRecords();
+    }
+    // docs: end
 }

@@ -4,6 +4,7 @@ import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.ChaosDisk;
 import io.tidemark.chaos.IncidentRule;
+import io.tidemark.chaos.OutageRule;
 import io.tidemark.requests.RequestRule;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +38,17 @@ record ActionContext(Cluster cluster, Chaos chaos, List<String> arguments) {
     /** Selects as many requests to an API as the first two arguments say. */
     RequestRule someRequests() {
         return requests().on(argument(0)).times(number(1));
+    }
+
+    OutageRule outage() {
+        OutageRule rule = chaos.outage();
+        rule = RequestLimit.CLIENT.in(arguments).map(rule::fromClient).orElse(rule);
+        rule = RequestLimit.TOPIC.in(arguments).map(rule::topic).orElse(rule);
+        rule = RequestLimit.GROUP.in(arguments).map(rule::group).orElse(rule);
+        return RequestLimit.TRANSACTIONAL_ID
+                .in(arguments)
+                .map(rule::transactionalId)
+                .orElse(rule);
     }
 
     IncidentRule incidents() {

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 
 /**
  * The actions that a step of a schedule can have. Most are the methods of {@link Chaos} with the same name. In the text
- * of a schedule, an action is followed by its arguments. Those from {@link #UNREPLICATED_WRITE} on are the incidents of
- * {@link IncidentRule}, which wait for a request.
+ * of a schedule, an action is followed by its arguments. Those from {@link #UNREPLICATED_WRITE} to
+ * {@link #RESTART_AT_REQUEST} are the incidents of {@link IncidentRule}, which wait for a request.
  *
  * <pre>{@code
  * Schedule.random(42, 1, 2, 3).with(FaultType.KILL, FaultType.LOSE_ANSWER).build();
@@ -380,7 +380,18 @@ public enum FaultType {
     KILL_AFTER_COMMIT(FaultSeverity.BROKER, true, context -> context.incidents().killAfterCommit()),
     /** Restarts the brokers in turn, beginning at a write, a commit, or a fetch with records. */
     RESTART_AT_REQUEST(
-            FaultSeverity.BROKER, true, context -> context.incidents().restartAtRequest());
+            FaultSeverity.BROKER, true, context -> context.incidents().restartAtRequest()),
+    /** Adds a member to a group, which takes partitions and reads nothing. It leaves at the heal. */
+    ADD_MEMBER(
+            FaultSeverity.PASSING,
+            true,
+            context -> context.chaos().group(context.argument(0)).addMember(),
+            ArgumentType.GROUP),
+    /** Answers writes and commits with a retriable error until the heal. */
+    OUTAGE(FaultSeverity.BROKER, true, context -> context.outage().untilHealed()),
+    /** Fences a running broker until the heal. */
+    FENCE_BROKER(
+            FaultSeverity.BROKER, false, context -> context.chaos().fenceBroker(context.number(0)), ArgumentType.NODE);
 
     private final String text;
     private final FaultSeverity severity;
@@ -449,7 +460,7 @@ public enum FaultType {
         return switch (this) {
             case UNREPLICATED_WRITE, UNANSWERED_WRITE, REORDERED_WRITES, REFUSED_WRITES ->
                 List.of(RequestLimit.CLIENT, RequestLimit.TOPIC, RequestLimit.TRANSACTIONAL_ID);
-            case KILL_BEFORE_COMMIT, KILL_AFTER_COMMIT, RESTART_AT_REQUEST ->
+            case KILL_BEFORE_COMMIT, KILL_AFTER_COMMIT, RESTART_AT_REQUEST, OUTAGE ->
                 List.of(RequestLimit.CLIENT, RequestLimit.TOPIC, RequestLimit.GROUP, RequestLimit.TRANSACTIONAL_ID);
             default -> isOfRequests() ? List.of(RequestLimit.values()) : List.of();
         };
@@ -460,6 +471,8 @@ public enum FaultType {
         return isOfRequests()
                 || isIncident()
                 || this == REBALANCE
+                || this == ADD_MEMBER
+                || this == OUTAGE
                 || this == DROP_CONNECTS
                 || this == PIN_BOOTSTRAP_ADDRESS;
     }

@@ -214,6 +214,11 @@ public final class Script {
             return add(FaultType.REMOVE_CONTROLLER, id);
         }
 
+        /** Fences a running broker until the heal. */
+        public Script fenceBroker(int broker) {
+            return add(FaultType.FENCE_BROKER, broker);
+        }
+
         /** Cuts a node off from all other nodes. */
         public Script isolate(int node) {
             return add(FaultType.ISOLATE, node);
@@ -324,6 +329,11 @@ public final class Script {
             return add(FaultType.RESTART_AT_REQUEST);
         }
 
+        /** Answers writes and commits with a retriable error until the heal. */
+        public Script outage() {
+            return add(FaultType.OUTAGE);
+        }
+
         /** Silences the connections that clients have open. New ones work. */
         public Script forgetConnections() {
             return add(FaultType.FORGET_CONNECTIONS);
@@ -422,6 +432,11 @@ public final class Script {
         /** Makes all members of a group rejoin at their next heartbeat. */
         public Script rebalance(String groupId) {
             return add(FaultType.REBALANCE, groupId);
+        }
+
+        /** Adds a member to a group, which takes partitions and reads nothing. It leaves at the heal. */
+        public Script addMember(String groupId) {
+            return add(FaultType.ADD_MEMBER, groupId);
         }
 
         /** Moves the coordinator of a group to another broker. */

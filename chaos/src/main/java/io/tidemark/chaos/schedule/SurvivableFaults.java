@@ -100,6 +100,7 @@ final class SurvivableFaults {
         String always = switch (step.faultType()) {
             case MOVE_ALL_BROKERS, MOVE_ALL_BROKERS_IN_TURN -> "a client may be left without the address of any broker";
             case SWAP_ADDRESSES -> "two brokers are down at once, and a client may take one for the other";
+            case OUTAGE -> "clients give up if it outlasts their timeouts";
             case EXPIRE_CERTIFICATE -> "clients do not retry after a failed TLS handshake";
             default -> "";
         };

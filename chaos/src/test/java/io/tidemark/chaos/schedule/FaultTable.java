@@ -172,6 +172,21 @@ final class FaultTable {
             case RESTART_AT_REQUEST -> hitsWrites(fault, "restarted in turn");
             case KILL_BEFORE_COMMIT -> hitsACommit(fault, "crashed before it stored");
             case KILL_AFTER_COMMIT -> hitsACommit(fault, "crashed before it responded");
+            case ADD_MEMBER -> FaultTable::aMemberTakesAPartition;
+            case OUTAGE ->
+                after(
+                        "outage topic=orders",
+                        trial -> assertThat(trial.write(1, "refused")).isEqualTo(ErrorCode.NOT_ENOUGH_REPLICAS));
+            case FENCE_BROKER ->
+                after("fenceBroker 1", trial -> {
+                    trial.leaderHasSteppedDown();
+                    assertThat(trial.orders()).hasIsr(2, 3);
+                    // Its next heartbeats must not bring it back.
+                    FaultTrial.until(
+                            "two heartbeats",
+                            () -> trial.chaos().declared().get(0).triggerCount() > 1);
+                    assertThatThrownBy(() -> trial.play("fenceBroker 1")).hasMessageContaining("it is [fenced]");
+                });
             case HEAL_LINKS ->
                 after("stallReplication 3; stallPartition 2 orders 0; healLinks", FaultTrial::onlyBroker3Replicates);
             case HEAL -> after("kill 1; stallReplication 3; heal", FaultTrial::isHealed);
@@ -337,6 +352,20 @@ final class FaultTable {
                 member.poll(Duration.ZERO);
                 return member.groupMetadata().generationId() > generation;
             });
+        }
+    }
+
+    private static void aMemberTakesAPartition(FaultTrial trial) {
+        try (var member = trial.consumer()) {
+            member.subscribe(List.of("orders"));
+            assertThat(member.poll(FaultTrial.SOON).count()).isOne();
+            trial.play("addMember billing");
+            FaultTrial.until("one partition", () -> {
+                member.poll(Duration.ZERO);
+                return member.assignment().size() == 1;
+            });
+            trial.chaos().heal();
+            assertThat(trial.cluster().group("billing")).hasMembers(1);
         }
     }
 

@@ -228,7 +228,8 @@ class ScheduleTest {
         all.add(FaultType.HEAL);
         FaultType[] onlyByName = EnumSet.complementOf(EnumSet.range(FaultType.KILL, FaultType.HEAL))
                 .toArray(FaultType[]::new);
-        assertThat(drawnBy(Schedule.random(1, 1, 2, 3).racks("a").with(onlyByName)))
+        assertThat(drawnBy(
+                        Schedule.random(1, 1, 2, 3).racks("a").groups("billing").with(onlyByName)))
                 .contains(onlyByName);
         all.removeAll(Set.of(onlyByName));
         assertThat(drawnBy(ofEverything(1))).isEqualTo(all);

@@ -104,6 +104,18 @@ class StoredSchedulesTest {
         }
     }
 
+    @Test
+    void textWithMembersOutagesAndFencedBrokersParsesToTheSameSteps() throws IOException {
+        Script script = Schedule.script();
+        script.at(ofMillis(10)).addMember("billing");
+        script.at(ofMillis(20)).maybe().outage();
+        script.at(ofMillis(30)).fromClient("shop").topic("orders").outage();
+        script.at(ofMillis(40)).fenceBroker(2);
+        try (InputStream file = getClass().getResourceAsStream("/released/schedule-members-and-outages.txt")) {
+            assertThat(Schedule.parse(new String(file.readAllBytes(), UTF_8))).isEqualTo(script.build());
+        }
+    }
+
     /** Commit 975964a3 wrote the file. */
     @Test
     void aSeedGeneratesTheSameScheduleOfAllFaults() throws IOException {

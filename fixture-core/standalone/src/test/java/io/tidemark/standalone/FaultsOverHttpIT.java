@@ -117,6 +117,8 @@ class FaultsOverHttpIT {
             killBeforeCommit
             killAfterCommit
             restartAtRequest
+            addMember billing
+            outage topic=orders
             """;
 
     private final ObjectMapper json = new ObjectMapper();

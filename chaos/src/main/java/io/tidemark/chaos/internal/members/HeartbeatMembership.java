@@ -20,6 +20,7 @@ final class HeartbeatMembership implements Membership {
     private final Coordinator coordinator;
     private final Subscription subscription;
     private final String memberId = UUID.randomUUID().toString();
+    private volatile boolean hasHadPartitions;
     private int memberEpoch = JOINING;
     private List<TopicPartitions> owned = List.of();
 
@@ -31,6 +32,11 @@ final class HeartbeatMembership implements Membership {
     @Override
     public String memberId() {
         return memberId;
+    }
+
+    /** Thread-safe. */
+    boolean hasHadPartitions() {
+        return hasHadPartitions;
     }
 
     @Override
@@ -61,9 +67,13 @@ final class HeartbeatMembership implements Membership {
                 .setMemberId(memberId)
                 .setMemberEpoch(sentEpoch)
                 .setSubscribedTopicNames(sentEpoch == JOINING ? subscription.topics() : null);
-        return coordinator
-                .ask(request, ShareGroupHeartbeatResponse.class)
-                .map(response -> onResponse(response.errorCode(), response.memberEpoch()));
+        return coordinator.ask(request, ShareGroupHeartbeatResponse.class).map(response -> {
+            ShareGroupHeartbeatResponse.Assignment assignment = response.assignment();
+            return onResponse(
+                    response.errorCode(),
+                    response.memberEpoch(),
+                    assignment != null && !assignment.topicPartitions().isEmpty());
+        });
     }
 
     private Optional<ErrorCode> ofConsumerGroup(int sentEpoch) {
@@ -83,11 +93,14 @@ final class HeartbeatMembership implements Membership {
                                 .setPartitions(topic.partitions()))
                         .toList();
             }
-            return onResponse(response.errorCode(), response.memberEpoch());
+            return onResponse(response.errorCode(), response.memberEpoch(), !owned.isEmpty());
         });
     }
 
-    private ErrorCode onResponse(short errorCode, int newEpoch) {
+    private ErrorCode onResponse(short errorCode, int newEpoch, boolean hasPartitions) {
+        if (hasPartitions) {
+            hasHadPartitions = true;
+        }
         if (errorCode == ErrorCode.NONE.code()) {
             memberEpoch = newEpoch;
         }

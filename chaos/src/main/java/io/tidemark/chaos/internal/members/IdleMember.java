@@ -38,6 +38,7 @@ public final class IdleMember implements AutoCloseable {
     private final Thread thread;
     private final Runnable forgetCluster;
     private volatile @Nullable RuntimeException failure;
+    private volatile boolean hasRebalanced;
 
     private IdleMember(Cluster cluster, Subscription subscription) {
         this.nodes = ClusterInternals.running(cluster).nodes();
@@ -90,7 +91,18 @@ public final class IdleMember implements AutoCloseable {
      * @throws ClusterException if the coordinator has refused the member
      */
     public boolean isInGroup() {
-        return group().flatMap(this::in).isPresent();
+        Optional<GroupState.Member> listed = group().flatMap(this::in);
+        if (listed.filter(member -> membership instanceof ClassicMembership
+                        || !member.target().isEmpty())
+                .isPresent()) {
+            hasRebalanced = true;
+        }
+        return listed.isPresent();
+    }
+
+    /** Returns true once the other members had to react. Unless their group is classic, they only have to if a partition moves. */
+    public boolean hasRebalanced() {
+        return hasRebalanced || (membership instanceof HeartbeatMembership member && member.hasHadPartitions());
     }
 
     /**
