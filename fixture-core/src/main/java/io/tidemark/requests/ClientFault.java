@@ -19,7 +19,7 @@ public enum ClientFault {
     LOSE_ANSWER("answer lost"),
     /** The request is not handled, and its answer is an error after which clients send it again. */
     RETRIABLE_ERROR("retriable error"),
-    /** The members of the application lose their partitions before the request is handled, and join their group again. */
+    /** The members of the application lose their partitions before the request is handled, and join their group again. {@code ExactlyOnce} also lets members join, leave and be evicted while work is under way or fails. */
     REBALANCE("rebalance"),
     /** The group gets another coordinator before the request is handled. This needs several brokers. */
     MOVE_COORDINATOR("new coordinator"),
@@ -56,7 +56,10 @@ public enum ClientFault {
     /** Records of one key have equal timestamps, and then falling ones. Only for {@code ExactlyOnce}. */
     UNORDERED_TIMESTAMPS("unordered timestamps"),
     /** Input records without a value lie between the others, and need no output. Only for {@code ExactlyOnce}. */
-    TOMBSTONES("tombstones");
+    TOMBSTONES("tombstones"),
+
+    /** The brokers answer sends or commits with a retriable error, until the client gives up. Only for {@code ExactlyOnce}. */
+    BROKER_OUTAGE("broker outage");
 
     private final String text;
 

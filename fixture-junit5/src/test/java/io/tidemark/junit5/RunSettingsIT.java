@@ -77,7 +77,8 @@ class RunSettingsIT {
                         "tidemark.replay.limit.seconds",
                         "tidemark.replay.patience.seconds",
                         "tidemark.replay.prune",
-                        "tidemark.verdict.fail.fast");
+                        "tidemark.verdict.all.rebalances",
+"tidemark.verdict.fail.fast");
     }
 
     @Test

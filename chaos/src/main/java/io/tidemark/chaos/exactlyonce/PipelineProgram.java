@@ -1,5 +1,8 @@
 package io.tidemark.chaos.exactlyonce;
 
+import io.tidemark.chaos.internal.proxy.ClientTimeouts;
+import java.util.function.Supplier;
+import java.util.List;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterInternals;
 import io.tidemark.chaos.internal.engine.instances.Bypasses;
@@ -54,6 +57,11 @@ record PipelineProgram(Pipeline pipeline, Optional<WatchedInstance> watched) imp
         public Optional<BackOffClock> backOffs() {
             return gateway.all().backOffs();
         }
+
+        @Override
+        public void onClients(Supplier<List<ClientTimeouts.Timeout>> timeouts) {
+ gateway.all().timeouts().set(gateway.instance(), timeouts);
+ }
 
         @Override
         public boolean isOfCluster(int port) {

@@ -1,5 +1,8 @@
 package io.tidemark.chaos.internal.frameworks;
 
+import io.tidemark.chaos.internal.proxy.ClientTimeouts;
+import java.util.function.Consumer;
+import java.util.List;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.PipelineAccess;
 import io.tidemark.chaos.internal.engine.instances.Bypasses;
@@ -31,6 +34,9 @@ public final class InstanceContext {
         /** Returns how long the thread is to pause. */
         long pauseMs(long intendedMs, boolean isBeforeLastAttempt);
     }
+
+    /** One timeout of a running client, which an outage of the brokers may shorten. */
+    public record Timeout(boolean isOfProducer, Duration value, Consumer<Duration> setter) {}
 
     /** Takes the periodic tasks of an instance, so that a replay can run them ahead of their time. */
     public static final class Timers {
@@ -90,6 +96,13 @@ public final class InstanceContext {
 
     private static RetryPauses pausesOf(BackOffClock clock) {
         return () -> clock.retry()::pauseMs;
+    }
+
+    /** Sets how the timeouts of the running clients are found. */
+    public void onClients(Supplier<List<Timeout>> timeouts) {
+        routes.onClients(() -> timeouts.get().stream()
+                .map(one -> new ClientTimeouts.Timeout(one.isOfProducer(), one.value(), one.setter()))
+                .toList());
     }
 
     /** Notes a database of the instance, whose URL has the address that the instance uses. */

@@ -46,6 +46,9 @@ final class InstanceEnds implements AutoCloseable {
     /** By the gateway of the instance, which is new at each start. */
     private final Map<Object, End> ends = new LinkedHashMap<>();
 
+    /** The gateway of the instance that meets only joins and leaves in this trial. */
+    private volatile Optional<Object> survivor = Optional.empty();
+
     private long scriptNanos = NEVER;
     private long lookNanos = startNanos - Timing.REACTION.toNanos();
     private long notedNanos = startNanos;
@@ -67,7 +70,7 @@ final class InstanceEnds implements AutoCloseable {
 
     /** @param isAlive see {@link EndSigns#isAlive} */
     private record End(
-            int instance, long nanos, String when, String error, Kind kind, boolean isAlive, boolean isRestarted) {}
+            int instance, long nanos, String when, String error, Kind kind, boolean isAlive, boolean isRestarted, boolean isAtDeployment) {}
 
     /** @param isLook false to spare the costly signs */
     private record Rule(InstanceEnds ends, boolean hasWork, boolean isLook) implements EndRule {
@@ -142,6 +145,12 @@ final class InstanceEnds implements AutoCloseable {
 
     void beginTrial(String name) {
         when = " after [" + name + "]";
+        survivor = Optional.empty();
+    }
+
+    /** Says that an instance meets only joins and leaves of other members in this trial, so that its end is a question. Thread-safe. */
+    void expectSurvival(Object gateway) {
+        survivor = Optional.of(gateway);
     }
 
     private boolean isInScript() {
@@ -309,7 +318,8 @@ final class InstanceEnds implements AutoCloseable {
                         error,
                         kind,
                         kind == Kind.OTHER && signs.isAlive(started),
-                        isRestarted));
+                        isRestarted,
+                        kind != Kind.CAUGHT_UP && survivor.equals(Optional.of(started.gateway()))));
     }
 
     /** Returns the newest error of the running instances. */
@@ -335,6 +345,13 @@ final class InstanceEnds implements AutoCloseable {
                 }
             } else if (end.kind() == Kind.DEAD_LOOP) {
                 coverage.ask(questionAbout(end));
+            } else if (end.isAtDeployment() && !isJob) {
+                coverage.ask(new Question(
+                        "an end of the application at a rebalance",
+                        "Instance " + end.instance() + " has ended" + end.when()
+                                + ", although other members only joined and left. Each deployment can end it in this way. "
+                                + (end.error().isEmpty() ? "No error was seen" : "Its error was [" + end.error() + "]"),
+                        "Is it acceptable that a rebalance ends an instance, and does something restart it?"));
             } else {
                 coverage.ended(
                         instance + " has ended" + end.when() + (end.isRestarted() ? ", and was restarted" : ""),

@@ -49,6 +49,7 @@ final class LiveInjector implements Injector {
     private @Nullable Armed armed;
     private @Nullable NewInput atEndOfFault;
     private @Nullable FailingInstances failing;
+    private Optional<TrialResult> refused = Optional.empty();
     private List<String> keys = List.of();
     private List<String> printedBeforeRestart = List.of();
     private int starts;
@@ -101,7 +102,7 @@ final class LiveInjector implements Injector {
         starts = live.instances.starts();
         restarts = live.instances.restarts();
         keys = workload.begin(trial.name(), holdsBack);
-        trial.fault().prepare(profiles().get(trial.step().stage()), faultInjector);
+        refused = faultInjector.prepare(trial, profiles().get(trial.step().stage()));
         if (!trial.isKill()) {
             // A rebalance delivers records again, which would hide that the application has dropped them.
             live.time().until(Timing.REBALANCE, () -> live.areGroupsStable(true));
@@ -110,9 +111,15 @@ final class LiveInjector implements Injector {
         plannedStarts = live.instances.plannedStarts();
         live.instances.noteConsumerThreads();
         Trigger trigger = faultInjector.arm(trial, hit -> {
+            if (trial.fault().has(StepFault.Trait.OF_DEPLOYMENT)) {
+                live.ends.expectSurvival(hit.gateway());
+            }
             wasStable = live.traffic.groups().areStable(instance -> false, false);
             rebalances = live.traffic.groups().rebalances().size();
         });
+        if (refused.isPresent()) {
+            live.traffic.disarm();
+        }
         armed = new Armed(
                 trial,
                 trigger,
@@ -125,6 +132,9 @@ final class LiveInjector implements Injector {
     @Override
     public void send(boolean isFirst) {
         Step step = armed().trial().step();
+        if (refused.isPresent()) {
+            return;
+        }
         if (!isFirst) {
             live.sendBatch();
         } else {
@@ -132,6 +142,7 @@ final class LiveInjector implements Injector {
                     live.traffic.numbering().needsSingleRecord(live.traffic.cycle(step.stage()), step)
                             ? keys.subList(0, 1)
                             : keys);
+            faultInjector.onInput();
         }
         armed().trigger().await(Timing.MOMENT);
     }
@@ -149,7 +160,8 @@ final class LiveInjector implements Injector {
     @Override
     public boolean isDue() {
         return armed().trigger().hit().isPresent()
-                || (!live.instances.areAllRunning() && armed().absence().hasPassed());
+                || refused.isPresent()
+                || ((!live.instances.areAllRunning() || faultInjector.keepsAway()) && armed().absence().hasPassed());
     }
 
     @Override
@@ -159,10 +171,14 @@ final class LiveInjector implements Injector {
         TrialResult result = armed().trigger()
                 .hit()
                 .map(hit -> live.instances.disturb(hit.instance(), () -> faultInjector.end(trial, hit, isAtOutput)))
+                .or(() -> refused)
                 .orElseGet(() -> trial.missed(isAtOutput));
+        if (armed().trigger().hit().isEmpty()) {
+            faultInjector.endTrial();
+        }
         atEndOfFault = new NewInput(live);
         failing = new FailingInstances(live);
-        if (!trial.isKill() && result.outcome() != Outcome.NOT_REACHED) {
+        if (!trial.isKill() && armed().trigger().hit().isPresent()) {
             note.accept(result.story());
             if (!trial.fault().has(StepFault.Trait.COVERED_BY_LATER_INPUT)) {
                 workload.sendMore();
@@ -171,6 +187,12 @@ final class LiveInjector implements Injector {
         live.instances.startAll();
         printedBeforeRestart = live.instances.starts() == starts ? live.printed() : List.of();
         return result;
+    }
+
+    @Override
+    public boolean hasBegunSequence() {
+        return armed().trial().fault().has(StepFault.Trait.SEQUENCE)
+                && armed().trigger().hit().isPresent();
     }
 
     /** Calls the source meanwhile, as a health check does. Fails if not even a restart makes it accept records in time. */
@@ -212,6 +234,7 @@ final class LiveInjector implements Injector {
 
     @Override
     public Ended close() {
+        faultInjector.endTrial();
         faultInjector.restoreLeaders();
         // What an instance in this JVM prints after its kill says nothing about the application.
         boolean isTrusted = live.instances.starts() == starts

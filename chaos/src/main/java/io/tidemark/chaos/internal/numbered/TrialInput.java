@@ -1,5 +1,9 @@
 package io.tidemark.chaos.internal.numbered;
 
+import io.tidemark.chaos.internal.engine.result.Coverage;
+import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.Cluster;
@@ -35,6 +39,7 @@ final class TrialInput implements Workload {
     private final Description test;
     private final SeededInput input;
     private final Backlog backlog;
+    private final Coverage coverage;
     private List<String> keys = List.of();
     /** The keys that get further records during the trial. */
     private List<String> moving = List.of();
@@ -43,7 +48,8 @@ final class TrialInput implements Workload {
     private boolean isHoldingBack;
     private boolean isSingle;
 
-    TrialInput(Description test, SeededInput input, Backlog backlog) {
+    TrialInput(Description test, SeededInput input, Backlog backlog, Coverage coverage) {
+        this.coverage = coverage;
         this.test = test;
         this.input = input;
         this.backlog = backlog;
@@ -168,6 +174,25 @@ final class TrialInput implements Workload {
 
     private void sendChanged(UnaryOperator<Numbered> change) {
         input.send(keys, false, records -> records.stream().map(change).toList());
+    }
+
+    @Override
+    public Set<String> inputTopics() {
+        return Set.copyOf(test.inputs());
+    }
+
+    @Override
+    public SortedSet<Integer> partitionsWithInput() {
+        return input.acknowledged().stream()
+                .filter(one -> one.number() >= firstNumber)
+                .flatMap(one -> Stream.ofNullable(one.partition()))
+                .map(partition -> Integer.valueOf(partition.substring(partition.lastIndexOf('-') + 1)))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    @Override
+    public void notTried(String what, String why) {
+        coverage.notTried(what, why);
     }
 
     @Override

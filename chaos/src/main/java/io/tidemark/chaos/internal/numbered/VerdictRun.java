@@ -281,7 +281,7 @@ public final class VerdictRun implements AutoCloseable {
 
     /** Returns false if the trials have ended because output stays missing. */
     private boolean runTrials() {
-        TrialInput workload = new TrialInput(test, input, run.backlog);
+        TrialInput workload = new TrialInput(test, input, run.backlog, run.coverage);
         boolean hasLearned = new Learning(application, run, workload, described).learn();
         if (test.effects() == null) {
             fates.deadLetters.beginFaults();

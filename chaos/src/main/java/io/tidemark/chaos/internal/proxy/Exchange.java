@@ -1,5 +1,9 @@
 package io.tidemark.chaos.internal.proxy;
 
+import io.tidemark.broker.protocol.BufferRecords;
+import io.tidemark.broker.protocol.message.FetchResponse;
+import io.tidemark.broker.protocol.Records;
+import java.util.function.BiPredicate;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.faults.request.ErrorAnswer;
 import io.tidemark.broker.protocol.ApiKey;
@@ -49,6 +53,7 @@ public final class Exchange {
     private @Nullable ApiMessage refusal;
     private ErrorCode error = ErrorCode.NONE;
     private boolean isAnswered;
+    private boolean isAnswerChanged;
     private volatile boolean isFailed;
 
     /** A connection of an instance through its gateway. */
@@ -196,6 +201,37 @@ public final class Exchange {
     /** Holds these bytes and all later ones of the connection, in both directions, until {@link Gateway#resume}. */
     public void hold() {
         gateway.held.hold(connection);
+    }
+
+    /**
+     * Removes the records of some partitions from the answer to a fetch, so that the consumer asks for them again.
+     *
+     * @param partitions accepts the name of a topic and the index of a partition
+     * @return true if the answer has had records, and has none left
+     */
+    public boolean withholdRecords(BiPredicate<String, Integer> partitions) {
+        boolean hasRecords = false;
+        if (answer instanceof FetchResponse fetch) {
+            for (var topic : fetch.responses()) {
+                for (var partition : topic.partitions()) {
+                    Records records = partition.records();
+                    if (records == null || records.sizeInBytes() == 0) {
+                        continue;
+                    }
+                    if (partitions.test(topicName(topic.topic(), topic.topicId()), partition.partitionIndex())) {
+                        partition.setRecords(BufferRecords.EMPTY);
+                        isAnswerChanged = true;
+                    } else {
+                        hasRecords = true;
+                    }
+                }
+            }
+        }
+        return isAnswerChanged && !hasRecords;
+    }
+
+    boolean isAnswerChanged() {
+        return isAnswerChanged;
     }
 
     /** Drops these bytes, and resets the connection. */

@@ -67,6 +67,7 @@ public final class Gateways implements AutoCloseable {
     final Set<String> services = ConcurrentHashMap.newKeySet();
 
     private final OpenTransactions transactions = new OpenTransactions(this);
+    private final ClientTimeouts timeouts = new ClientTimeouts();
     private final Cluster cluster;
     private final GatewaySecurity security;
     private final NodeHost host;
@@ -194,6 +195,11 @@ public final class Gateways implements AutoCloseable {
     /** Returns nothing if the instances keep their own timing. Thread-safe. */
     public Optional<BackOffClock> backOffs() {
         return backOffs;
+    }
+
+    /** Thread-safe. */
+    public ClientTimeouts timeouts() {
+        return timeouts;
     }
 
     boolean shortensFetches() {

@@ -43,6 +43,7 @@ public final class RunProperties {
             "tidemark.replay.patience.seconds",
             "tidemark.replay.prune",
             "tidemark.risks",
+            "tidemark.verdict.all.rebalances",
             "tidemark.verdict.fail.fast");
 
     /** The system property in which a run with a time limit for replays says how many tests may be replayed after the current one. */

@@ -1,5 +1,9 @@
 package io.tidemark.spring.internal;
 
+import java.util.function.Supplier;
+import java.util.function.Consumer;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.core.ProducerFactory;
 import io.tidemark.chaos.internal.frameworks.InstanceContext;
 import io.tidemark.chaos.internal.frameworks.InstanceContext.RetryPauses;
 import java.util.HashMap;
@@ -18,7 +22,7 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** Shortens the heartbeats, back-offs and commit intervals of an instance, before its listeners start. Configured intervals stay. */
-record ShortWaits(RetryPauses shortened, ConfigurableListableBeanFactory beans, Optional<InstanceContext.Timers> timers)
+record ShortWaits(RetryPauses shortened, ConfigurableListableBeanFactory beans, Optional<InstanceContext.Timers> timers, Consumer<Supplier<List<InstanceContext.Timeout>>> onClients)
         implements BeforeListeners {
     /** The property that switches this off. */
     static final String PROPERTY = "tidemark.short-waits";
@@ -55,6 +59,13 @@ record ShortWaits(RetryPauses shortened, ConfigurableListableBeanFactory beans, 
                 RETRIERS.forEach(path -> ShortBackOff.install(container, path, shortened));
             }
         });
+        onClients.accept(() -> RunningClients.timeoutsOf(
+                Stream.concat(
+                                beansOf(ProducerFactory.class),
+                                beansOf(KafkaTemplate.class).map(KafkaTemplate::getProducerFactory))
+                        .<ProducerFactory<?, ?>>map(factory -> factory)
+                        .toList(),
+                listeners));
         if (ByName.isPresent("org.apache.kafka.streams.KafkaStreams")) {
             for (StreamsBuilderFactoryBean streams :
                     beansOf(StreamsBuilderFactoryBean.class).toList()) {

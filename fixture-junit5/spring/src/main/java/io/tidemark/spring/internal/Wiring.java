@@ -76,7 +76,7 @@ public final class Wiring implements BeanPostProcessor, PriorityOrdered {
                                 new ShortWaits(
                                         pauses,
                                         beans,
-                                        InstanceContext.of(instance).timers())));
+                                        InstanceContext.of(instance).timers(), InstanceContext.of(instance)::onClients)));
             }
             beans.registerSingleton(
                     Wiring.class.getName(),

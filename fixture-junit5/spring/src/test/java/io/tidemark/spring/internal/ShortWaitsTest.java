@@ -59,7 +59,7 @@ class ShortWaitsTest {
     private static Properties shorten(ConcurrentMessageListenerContainer<?, ?> container) {
         DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
         beans.registerSingleton("listener", container);
-        new ShortWaits(() -> (intendedMs, isLast) -> intendedMs, beans, Optional.empty()).start();
+        new ShortWaits(() -> (intendedMs, isLast) -> intendedMs, beans, Optional.empty(), _ -> {}).start();
         return container.getContainerProperties().getKafkaConsumerProperties();
     }
 }

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.engine.injection;
 
+import java.util.Optional;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.internal.engine.instances.Instances;
@@ -32,6 +33,9 @@ public final class FaultInjector {
     /** The stages whose instances were all killed at once. */
     final Set<Integer> killedWhole = new HashSet<>();
 
+    final Reactions reactions = new Reactions();
+    private volatile Optional<Course> course = Optional.empty();
+
     public FaultInjector(Cluster cluster, Instances instances, Traffic traffic, Time waits, Workload workload) {
         this.cluster = cluster;
         this.chaos = Chaos.on(cluster);
@@ -41,6 +45,41 @@ public final class FaultInjector {
         this.waits = waits;
         this.workload = workload;
         this.prefetches = new Prefetches(traffic.gateways());
+    }
+
+    /** Runs before the records of a trial are sent. Returns its result if it cannot be injected. */
+    public Optional<TrialResult> prepare(Trial trial, ApplicationProfile profile) {
+        try {
+            trial.fault().prepare(profile, this);
+            return Optional.empty();
+        } catch (CannotInject e) {
+            return Optional.of(trial.result(false, TrialResult.Outcome.COULD_NOT_RUN, String.valueOf(e.getMessage())));
+        }
+    }
+
+    void open(Course next) {
+        course = Optional.of(next);
+    }
+
+    Course course() {
+        return course.orElseThrow();
+    }
+
+    /** Says that the first records of the trial have been sent. */
+    public void onInput() {
+        course.ifPresent(Course::onInput);
+    }
+
+    /** Returns true if the preparation of the trial keeps a running instance out of its group. */
+    public boolean keepsAway() {
+        return instances.running().stream()
+                .anyMatch(started -> traffic.of(started.instance()).group().isAway());
+    }
+
+    /** Undoes what the preparation of a trial has changed. */
+    public void endTrial() {
+        course.ifPresent(Course::close);
+        course = Optional.empty();
     }
 
     /**
@@ -60,6 +99,7 @@ public final class FaultInjector {
                         ? request != null && request.repeats(wanted)
                         : step.equals(trial.step())
                                 && fault.canBeginAt(exchange)
+&& !traffic.of(exchange.gateway().instance()).group().isAway()
                                 && !(skipsOne && passedOnce.add(exchange.gateway())),
                 fault.has(StepFault.Trait.AT_RESPONSE),
                 wanted == null ? Trigger.Needs.NEW_INPUT : Trigger.Needs.NOTHING,

@@ -23,7 +23,7 @@ final class NewMembers {
 
     private static StepFault of(FaultName name, Predicate<Step> isPossibleAt, Predicate<WorkCycle> isWorthATrial) {
         String needs = "needs a classic group, or another group with 2 instances";
-        return new StepFault(ClientFault.NEW_MEMBER, name, needs, isPossibleAt, Trait.REBALANCES)
+        return new StepFault(ClientFault.NEW_MEMBER, name, needs, isPossibleAt, Trait.REBALANCES, Trait.OF_DEPLOYMENT)
                 .at((profile, possible) -> {
                     boolean canJoin = profile.cycle().membership() == Membership.CLASSIC
                             || (profile.isInGroup() && profile.hasPeers());
@@ -66,11 +66,9 @@ final class NewMembers {
 
     /** A rebalance comes right after a fetch, while an application that collects records has not begun to write them. */
     static StepFault afterFetch() {
-        Predicate<WorkCycle> mayCollect = cycle ->
-                cycle.has(WorkCycle.Trait.BUFFERS) || cycle.outputs().findAny().isEmpty();
         FaultName name =
                 new FaultName("a new member", "new member", Link.AFTER, "a member joins the group after the %s");
-        return of(name, Step::isFetch, mayCollect)
+        return of(name, Step::isFetch, NewMembers::mayCollect)
                 .beginning((hit, injector) -> {
                     hit.exchange().hold();
                     hit.activity().disturb(RequestDisturbance.before(GroupActivity::isHeartbeat, Exchange::hold));
@@ -78,6 +76,10 @@ final class NewMembers {
                 .ending(NewMembers::joinAfterFetch)
                 .curing((seen, usual) ->
                         seen.damage() == Damage.REORDERED ? Cure.HANDLE_REVOCATION : cure(seen, usual));
+    }
+
+    static boolean mayCollect(WorkCycle cycle) {
+        return cycle.has(WorkCycle.Trait.BUFFERS) || cycle.outputs().findAny().isEmpty();
     }
 
     private static String joinAfterFetch(TriggeredRequest hit, FaultInjector injector) {

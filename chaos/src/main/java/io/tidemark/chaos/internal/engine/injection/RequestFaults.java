@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.engine.injection;
 
+import io.tidemark.chaos.internal.proxy.Exchange;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.EndTxnRequest;
 import io.tidemark.chaos.internal.engine.injection.FaultName.Link;
@@ -51,12 +52,13 @@ final class RequestFaults {
         FaultName name = new FaultName(
                 "an aborted transaction", "aborted transaction", Link.AT, "the transaction is aborted at the %s");
         return new StepFault(ClientFault.ABORTED_TRANSACTION, name, NEEDS_TRANSACTION, isSend)
-                .beginning((hit, injector) -> {
-                    boolean isKnown = hit.exchange().version() >= ABORTABLE_PRODUCE;
-                    hit.exchange().refuse(isKnown ? ErrorCode.TRANSACTION_ABORTABLE : ErrorCode.INVALID_TXN_STATE);
-                })
+                .beginning((hit, injector) -> hit.exchange().refuse(abortableErrorOf(hit.exchange())))
                 .ending((hit, injector) -> "had to abort its transaction after an error of " + hit.request())
                 .curingLoss(seen -> Cure.SEEK_AFTER_ABORT);
+    }
+
+    static ErrorCode abortableErrorOf(Exchange send) {
+        return send.version() >= ABORTABLE_PRODUCE ? ErrorCode.TRANSACTION_ABORTABLE : ErrorCode.INVALID_TXN_STATE;
     }
 
     /** The coordinator aborts a transaction just before its commit, unless the application has set a long timeout. */

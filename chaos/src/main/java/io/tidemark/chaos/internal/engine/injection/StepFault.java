@@ -1,5 +1,7 @@
 package io.tidemark.chaos.internal.engine.injection;
 
+import java.util.function.Supplier;
+import java.util.List;
 import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.engine.traffic.Step;
@@ -28,6 +30,7 @@ public final class StepFault {
     private BiFunction<TriggeredRequest, FaultInjector, String> ending = (hit, injector) -> {
         throw new IllegalStateException("The fault has no ending. Set one with ending(...)");
     };
+    private Supplier<List<StepFault>> shorter = List::of;
     private Function<Symptoms, Cure> cureOfLoss = Symptoms::cureOfLoss;
     private BiFunction<Symptoms, Cure, Cure> cure = (seen, usual) -> usual;
 
@@ -52,7 +55,11 @@ public final class StepFault {
         /** The gateway responds for a service, so it must know the protocol. */
         RESPONDS_WITH_ERROR,
         /** It changes the input, and disturbs no request. */
-        OF_INPUT
+        OF_INPUT,
+        /** It has several parts, and the first ones may have done harm when a later one cannot be injected. */
+        SEQUENCE,
+        /** It has only joins and leaves of other members, as each deployment has. */
+        OF_DEPLOYMENT
     }
 
     /** @param needs what an application lacks if the fault applies to none of its steps */
@@ -91,6 +98,23 @@ public final class StepFault {
     StepFault ending(BiFunction<TriggeredRequest, FaultInjector, String> action) {
         ending = action;
         return this;
+    }
+
+    /** Sets a course as its preparation, its beginning and its ending. Creating that may throw {@link CannotInject}. */
+    StepFault running(BiFunction<ApplicationProfile, FaultInjector, Course> course) {
+        return preparing((profile, injector) -> injector.open(course.apply(profile, injector)))
+                .beginning((hit, injector) -> injector.course().begin(hit))
+                .ending((hit, injector) -> injector.course().end(hit));
+    }
+
+    StepFault shortenedTo(Supplier<List<StepFault>> faults) {
+        shorter = faults;
+        return this;
+    }
+
+    /** Returns the faults that have only some of its parts, the shortest first. */
+    public List<StepFault> shorter() {
+        return shorter.get();
     }
 
     StepFault curingLoss(Function<Symptoms, Cure> chosen) {
@@ -146,7 +170,7 @@ public final class StepFault {
         return !has(Trait.RESPONDS_WITH_ERROR) || exchange.canFail();
     }
 
-    public void prepare(ApplicationProfile profile, FaultInjector injector) {
+    void prepare(ApplicationProfile profile, FaultInjector injector) {
         preparation.accept(profile, injector);
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.engine.injection;
 
+import java.util.stream.Stream;
 import io.tidemark.requests.ClientFault;
 import java.util.EnumSet;
 import java.util.List;
@@ -45,6 +46,18 @@ public final class StepFaults {
                 InputFaults.duplicates(),
                 InputFaults.unreadable(),
                 InputFaults.addedPartition());
+    }
+
+    /**
+     * Returns the faults of a verdict, which has further ones that need more input than a test sends.
+     *
+     * @param triesAllRebalances true for all sequences of events in a group, instead of a fixed list
+     * @param leftOut the kinds that the test has named in {@code without}
+     */
+    public static List<StepFault> ofVerdict(boolean triesAllRebalances, Set<ClientFault> leftOut) {
+        return Stream.of(all().stream(), new Rebalances(triesAllRebalances, leftOut).faults(), BrokerOutage.faults(leftOut))
+                .flatMap(faults -> faults)
+                .toList();
     }
 
     /** Returns the kinds that every application must survive. */

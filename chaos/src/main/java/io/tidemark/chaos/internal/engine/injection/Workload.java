@@ -1,5 +1,8 @@
 package io.tidemark.chaos.internal.engine.injection;
 
+import java.util.TreeSet;
+import java.util.SortedSet;
+import java.util.Set;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -70,6 +73,19 @@ public interface Workload {
 
     /** Adds a partition to each input topic, and sends records to it. */
     default void sendToNewPartitions() {}
+
+    /** Returns the topics to which the input is sent. */
+    default Set<String> inputTopics() {
+        return Set.of();
+    }
+
+    /** Returns the indexes of the partitions to which records of this trial have been sent. */
+    default SortedSet<Integer> partitionsWithInput() {
+        return new TreeSet<>();
+    }
+
+    /** Reports what a fault has left out. */
+    default void notTried(String what, String why) {}
 
     /** Accepts that a record of this trial overtakes another, if it is repeated after that one. */
     default void allowReplayOrder() {}

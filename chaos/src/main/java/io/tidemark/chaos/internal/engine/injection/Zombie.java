@@ -53,11 +53,7 @@ final class Zombie {
     private static String expire(TriggeredRequest hit, FaultInjector injector) {
         List<Integer> peers = injector.instances.peersOf(hit.instance());
         peers.forEach(peer -> injector.traffic.of(peer).forgetInput());
-        if (hit.activity().group().membership() == Membership.SHARE) {
-            expireLocks(hit, injector);
-        }
-        injector.waits.until(Timing.REBALANCE, injector.traffic.gateways().call(hit.gateway()::expireMembers)::isDone);
-        injector.traffic.groups().onExpired(hit.activity().group());
+        evict(hit, injector);
         String done = "came back as a zombie " + hit.point()
                 + (hit.step().role() == Role.COMMIT ? ", too late to commit" : "")
                 + (peers.isEmpty() ? "" : awaitTakeover(hit, peers, injector));
@@ -67,6 +63,15 @@ final class Zombie {
         injector.waits.until(Timing.MOMENT, () -> hit.activity().isQuietFor(Timing.REACTION));
         hit.activity().abandonBatch();
         return done;
+    }
+
+    /** Removes the members of an instance from their groups, as a session timeout does. */
+    static void evict(TriggeredRequest hit, FaultInjector injector) {
+        if (hit.activity().group().membership() == Membership.SHARE) {
+            expireLocks(hit, injector);
+        }
+        injector.waits.until(Timing.REBALANCE, injector.traffic.gateways().call(hit.gateway()::expireMembers)::isDone);
+        injector.traffic.groups().onExpired(hit.activity().group());
     }
 
     private static String awaitTakeover(TriggeredRequest hit, List<Integer> peers, FaultInjector injector) {
@@ -85,7 +90,7 @@ final class Zombie {
         return isTakenOver ? ", when another instance had taken over" : ", but no other instance had taken over";
     }
 
-    private static void expireLocks(TriggeredRequest hit, FaultInjector injector) {
+    static void expireLocks(TriggeredRequest hit, FaultInjector injector) {
         try {
             injector.groupsOf(hit).forEach(group -> injector.chaos.group(group).expireLocks());
         } catch (UnsupportedOperationException | IllegalArgumentException e) {

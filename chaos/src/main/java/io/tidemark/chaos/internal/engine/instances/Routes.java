@@ -1,5 +1,8 @@
 package io.tidemark.chaos.internal.engine.instances;
 
+import io.tidemark.chaos.internal.proxy.ClientTimeouts;
+import java.util.function.Supplier;
+import java.util.List;
 import io.tidemark.chaos.internal.engine.run.RunScope;
 import io.tidemark.chaos.internal.proxy.BackOffClock;
 import java.net.InetSocketAddress;
@@ -36,6 +39,9 @@ public interface Routes {
     default Optional<BackOffClock> backOffs() {
         return Optional.empty();
     }
+
+    /** Sets how the timeouts of the running clients are found. */
+    default void onClients(Supplier<List<ClientTimeouts.Timeout>> timeouts) {}
 
     /** Returns true if a node of the test's cluster listens at this port. */
     default boolean isOfCluster(int port) {

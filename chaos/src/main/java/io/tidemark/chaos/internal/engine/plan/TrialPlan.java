@@ -34,7 +34,7 @@ import java.util.stream.Stream;
  * periodic commit does.
  */
 public final class TrialPlan {
-    private final List<StepFault> faults = StepFaults.all();
+    private final List<StepFault> faults;
     private final Supplier<List<ApplicationProfile>> profiles;
     private final FaultSelection selection;
     private final List<Trial> begun = new ArrayList<>();
@@ -42,6 +42,11 @@ public final class TrialPlan {
 
     /** @param profiles returns the applications of the chain, in order */
     public TrialPlan(Supplier<List<ApplicationProfile>> profiles, FaultSelection selection) {
+        this(profiles, selection, StepFaults.all());
+    }
+
+    public TrialPlan(Supplier<List<ApplicationProfile>> profiles, FaultSelection selection, List<StepFault> faults) {
+        this.faults = faults;
         this.profiles = profiles;
         this.selection = selection;
     }
@@ -75,6 +80,16 @@ public final class TrialPlan {
                 .distinct()
                 .flatMap(name -> byName.getOrDefault(name, List.of()).stream())
                 .toList();
+    }
+
+    /** Returns the shortest trial that has only some parts of another and has not run yet; none if the test has chosen trials. */
+    public Optional<Trial> nextShorter(Trial longer) {
+        Optional<Trial> next = longer.fault().shorter().stream()
+                .map(fault -> new Trial(fault, longer.step(), longer.stepName()))
+                .filter(trial -> !selection.namesTrials() && isOpen(trial))
+                .findFirst();
+        next.ifPresent(begun::add);
+        return next;
     }
 
     /** Records that a trial has run ahead of its turn, and need not run again. */
@@ -196,7 +211,7 @@ public final class TrialPlan {
     public void reportRest(Coverage coverage, boolean isBroken, String whyEnded) {
         Stream.of(FaultKind.values()).forEach(kind -> coverage.tried(kind, extentOf(kind, coverage.trials())));
         for (ClientFault kind : ClientFault.values()) {
-            if (begun.stream().noneMatch(trial -> trial.fault().kind() == kind)) {
+            if (faults.stream().anyMatch(fault -> fault.kind() == kind) && begun.stream().noneMatch(trial -> trial.fault().kind() == kind)) {
                 coverage.notTried(kind.name(), whyNot(kind, isBroken));
             }
         }

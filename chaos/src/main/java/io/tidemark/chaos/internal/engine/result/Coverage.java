@@ -182,6 +182,13 @@ public final class Coverage {
         causes.remove(total.identity());
     }
 
+    /** Moves a trial behind all others so far, so that a finding which they share is told by another one. */
+    public void rankLast(String name) {
+        List<TrialResult> moved = trials.stream().filter(trial -> trial.name().equals(name)).toList();
+        trials.removeAll(moved);
+        trials.addAll(moved);
+    }
+
     /** Says that all which a trial seemed to have lost has come. */
     public void cameLate(String name) {
         trials.replaceAll(trial -> trial.name().equals(name) && trial.outcome() == TrialResult.Outcome.HARMED

@@ -43,6 +43,10 @@ public final class GroupActivity {
     private boolean hasPolled;
     private int heartbeats;
     private int leaves;
+    private int joins;
+    private boolean isAway;
+    private boolean hasFetchedSinceSync = true;
+    private long syncNanos = SystemTime.nanos();
     private long fetchNanos = SystemTime.nanos();
 
     private long changeNanos = SystemTime.nanos();
@@ -68,6 +72,11 @@ public final class GroupActivity {
         return api != null && HEARTBEATS.containsKey(api);
     }
 
+    /** Returns true for a request by which a member joins its group, stays in it or leaves it. */
+    public static boolean isOfGroup(Exchange exchange) {
+        return GroupMessages.requestIn(exchange.request()).isPresent();
+    }
+
     /** Returns the group in which a rebalance begins with this request or answer, if any. */
     synchronized Optional<String> on(ApiKey api, Exchange exchange) {
         hasConnected = true;
@@ -75,6 +84,7 @@ public final class GroupActivity {
 
         if (api == ApiKey.FETCH || api == ApiKey.SHARE_FETCH) {
             hasPolled = true;
+            hasFetchedSinceSync |= !exchange.isAnswered();
             fetchingClients.add(exchange.clientId());
             fetchNanos = exchangeNanos;
             return Optional.empty();
@@ -101,6 +111,7 @@ public final class GroupActivity {
                 counts || membership == Membership.NONE ? HEARTBEATS.getOrDefault(api, Membership.CLASSIC) : membership;
         if (request.move() == GroupMessages.Move.JOINS) {
             state.isJoining = api == ApiKey.JOIN_GROUP;
+            joins += counts ? 1 : 0;
             return Optional.of(member.group());
         }
         if (HEARTBEATS.containsKey(api) && counts) {
@@ -124,6 +135,8 @@ public final class GroupActivity {
             state.generation = joined.generationId();
         } else if (answer instanceof SyncGroupResponse synced) {
             state.isStable = synced.errorCode() == 0;
+            hasFetchedSinceSync = false;
+            syncNanos = SystemTime.nanos();
             // A consumer that was closed without leaving is not in the new generation.
             members.entrySet()
                     .removeIf(
@@ -204,6 +217,24 @@ public final class GroupActivity {
 
     public synchronized int heartbeats() {
         return heartbeats;
+    }
+
+    public synchronized int joins() {
+        return joins;
+    }
+
+    /** Returns true if it has had the time to act on its last assignment in a classic group. */
+    public synchronized boolean hasTakenItsAssignment() {
+        return hasFetchedSinceSync || SystemTime.hasPassed(Timing.REACTION, syncNanos);
+    }
+
+    /** Sets whether a fault keeps it out of its groups. A heal leaves it alone meanwhile. */
+    public synchronized void setAway(boolean away) {
+        isAway = away;
+    }
+
+    public synchronized boolean isAway() {
+        return isAway;
     }
 
     public synchronized int leaves() {

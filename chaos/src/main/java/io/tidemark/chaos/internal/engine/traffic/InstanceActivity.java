@@ -53,6 +53,10 @@ public final class InstanceActivity {
         return group;
     }
 
+    public Gateway gateway() {
+        return gateway;
+    }
+
     /** Replaces the disturbance of the instance. */
     public synchronized void disturb(RequestDisturbance next) {
         disturbance = next;

@@ -162,8 +162,10 @@ public final class Traffic implements Interceptor {
     }
 
     public synchronized void healAllOnLoop() {
-        disturbAll(RequestDisturbance.NONE);
-        List.copyOf(instances.values()).forEach(instance -> instance.gateway.resume());
+        List<InstanceActivity> present =
+                instances.values().stream().filter(instance -> !instance.group().isAway()).toList();
+        present.forEach(InstanceActivity::heal);
+        present.forEach(instance -> instance.gateway.resume());
     }
 
     /** Returns true if no instance seems to be in the middle of a batch. */

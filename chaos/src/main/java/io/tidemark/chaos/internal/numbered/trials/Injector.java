@@ -32,6 +32,11 @@ public interface Injector {
     /** Ends the fault, if it has begun. All instances run on return. */
     TrialResult endFault(boolean isAtOutput);
 
+    /** Returns true if a fault of several parts has begun. It may have done harm, also if its later parts could not be injected. */
+    default boolean hasBegunSequence() {
+        return false;
+    }
+
     /** Waits until the application accepts input again. */
     void awaitSource();
 

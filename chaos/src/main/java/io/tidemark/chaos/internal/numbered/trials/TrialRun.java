@@ -1,5 +1,7 @@
 package io.tidemark.chaos.internal.numbered.trials;
 
+import java.util.Set;
+import java.util.HashSet;
 import io.tidemark.chaos.internal.engine.TrialLoop;
 import io.tidemark.chaos.internal.engine.injection.StepFault;
 import io.tidemark.chaos.internal.engine.injection.Symptoms;
@@ -25,11 +27,17 @@ final class TrialRun implements TrialLoop.Run {
     /** How often records are sent for a step that only some records cause. */
     private static final int MOST_TRIES = 4;
 
+    /** One answer covers all sequences of events in a group. */
+    private static final String SEQUENCE = "a rebalance in the middle of the work";
+
     final Trial trial;
     final boolean holdsBack;
 
     /** False if output stays missing. */
     boolean isComplete;
+
+    /** The mistakes that its harm shows. */
+    final Set<String> mistakes = new HashSet<>();
 
     boolean wasReached = true;
     boolean mustBeRepeated;
@@ -77,7 +85,7 @@ final class TrialRun implements TrialLoop.Run {
         boolean breaksConnections = trial.fault().has(StepFault.Trait.BREAKS_CONNECTIONS);
         String broken = "a broken connection to " + trial.step().target();
         return new Supervisor.Fault(
-                breaksConnections ? broken : trial.name(),
+                breaksConnections ? broken : trial.fault().has(StepFault.Trait.SEQUENCE) ? SEQUENCE : trial.name(),
                 breaksConnections ? broken : trial.shortName(),
                 hasBegun && !trial.fault().has(StepFault.Trait.COVERED_BY_LATER_INPUT) ? injector::sendMore : () -> {});
     }
@@ -177,7 +185,7 @@ final class TrialRun implements TrialLoop.Run {
     }
 
     private void conclude(TrialResult result, Injector.Ended seen) {
-        if (!result.wasInjected()) {
+        if (!result.wasInjected() && !injector.hasBegunSequence()) {
             run.supervisor.conclude(
                     run.causes.blame(run.causes::withoutTrial).isEmpty() && (isComplete || run.backlog.hasCaughtUp()));
             record(result, result.outcome(), "");
@@ -222,6 +230,7 @@ final class TrialRun implements TrialLoop.Run {
         String cure = one.damage() == Damage.ABORTED_VISIBLE
                 ? run.causes.cureOfAbortedInput()
                 : trial.fault().cure(symptoms);
+        mistakes.add(trial.fault().mistake(symptoms));
         return Cause.of(result, seen.code(), cure, run.terms.seed(), firstTrial)
                 .with(seen.printed(), trial.fault().mistake(symptoms));
     }

@@ -1,5 +1,8 @@
 package io.tidemark.chaos.internal.numbered.trials;
 
+import io.tidemark.broker.text.BooleanSetting;
+import io.tidemark.chaos.internal.engine.injection.StepFaults;
+import java.util.HashSet;
 import io.tidemark.chaos.internal.engine.TrialLoop;
 import io.tidemark.chaos.internal.engine.injection.Trial;
 import io.tidemark.chaos.internal.engine.plan.TrialPlan;
@@ -24,6 +27,8 @@ public final class Trials implements TrialLoop.RunSequence {
     /** How often a run injects the fault that a test names. Its harm may depend on what other threads do at that moment. */
     private static final int MOST_ATTEMPTS = 3;
 
+    private static final String ALL_REBALANCES = "tidemark.verdict.all.rebalances";
+
     private static final Set<ClientFault> AT_ONE_REQUEST = Set.of(
             ClientFault.KILL,
             ClientFault.SERVICE_ERROR,
@@ -39,7 +44,11 @@ public final class Trials implements TrialLoop.RunSequence {
     private final Map<Object, Integer> firstTrials = new HashMap<>();
 
     private final List<String> names = new ArrayList<>();
+    private final Set<String> mistakes = new HashSet<>();
     private @Nullable TrialRun last;
+    /** The sequence that has done harm, while its parts are tried. */
+    private Optional<Trial> shortened = Optional.empty();
+
     private boolean isComplete;
     private boolean isAheadOfTurn;
     private int attemptsLeft;
@@ -47,7 +56,7 @@ public final class Trials implements TrialLoop.RunSequence {
     public Trials(RunState run, Injector injector) {
         this.run = run;
         this.injector = injector;
-        this.plan = new TrialPlan(injector::profiles, run.terms.selection());
+        this.plan = new TrialPlan(injector::profiles, run.terms.selection(), StepFaults.ofVerdict(BooleanSetting.parse(ALL_REBALANCES, System.getProperty(ALL_REBALANCES, "false")), run.terms.selection().leftOut()));
     }
 
     /** Runs the trials, when the undisturbed input has come out. Returns false if they have ended because output stays missing. */
@@ -69,14 +78,30 @@ public final class Trials implements TrialLoop.RunSequence {
         if (last != null && !isNamed(last.trial)) {
             isComplete = run.resumption.goOn(isComplete);
         }
-        Optional<Trial> next = isComplete ? planned() : Optional.empty();
+        Optional<Trial> next = isComplete ? shorter().or(this::planned) : Optional.empty();
         next.ifPresent(trial -> attemptsLeft =
-                isNamed(trial) && trial.fault().kind() != ClientFault.SERVICE_OUTAGE ? MOST_ATTEMPTS - 1 : 0);
+                isNamed(trial) && trial.fault().kind() != ClientFault.SERVICE_OUTAGE && trial.fault().kind() != ClientFault.BROKER_OUTAGE ? MOST_ATTEMPTS - 1 : 0);
         return next.map(trial -> open(trial, false, false));
     }
 
     private boolean isNamed(Trial trial) {
         return trial.name().equals(run.terms.selection().lastTrial());
+    }
+
+    /** Returns the next part of a sequence that has done harm, until one of them does harm too. Each mistake is shortened once. */
+    private Optional<Trial> shorter() {
+        if (last != null && !last.mistakes.isEmpty()) {
+            if (shortened.isPresent()) {
+                run.coverage.rankLast(shortened.get().name());
+                shortened = Optional.empty();
+            } else if (!mistakes.containsAll(last.mistakes)) {
+                shortened = Optional.of(last.trial);
+            }
+            mistakes.addAll(last.mistakes);
+        }
+        Optional<Trial> next = shortened.filter(_ -> !run.isBroken()).flatMap(plan::nextShorter);
+        shortened = shortened.filter(_ -> next.isPresent());
+        return next;
     }
 
     private Optional<Trial> planned() {

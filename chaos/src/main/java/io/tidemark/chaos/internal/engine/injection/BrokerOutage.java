@@ -1,0 +1,160 @@
+package io.tidemark.chaos.internal.engine.injection;
+
+import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.chaos.internal.engine.injection.FaultName.Link;
+import io.tidemark.chaos.internal.engine.injection.StepFault.Trait;
+import io.tidemark.chaos.internal.engine.traffic.Retries;
+import io.tidemark.chaos.internal.engine.traffic.Step;
+import io.tidemark.chaos.internal.engine.traffic.Step.Role;
+import io.tidemark.chaos.internal.engine.traffic.TriggeredRequest;
+import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
+import io.tidemark.chaos.internal.engine.traffic.WorkCycle.Membership;
+import io.tidemark.chaos.internal.proxy.ClientTimeouts;
+import io.tidemark.chaos.internal.proxy.ClientTimeouts.Timeout;
+import io.tidemark.chaos.internal.proxy.Exchange;
+import io.tidemark.chaos.internal.strikes.RetriableErrors;
+import io.tidemark.internal.clients.time.ClientTime;
+import io.tidemark.requests.ClientFault;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** The brokers answer the requests of a step with a retriable error, until the client gives one up. */
+final class BrokerOutage implements Course {
+    private static final String NEEDS = "needs a send, or a commit that the application waits for";
+    private static final String LONGER = "an outage of the brokers beyond the clients' timeouts";
+    private static final String HOW = "To let three minutes pass for the clients, annotate the test with @ClientClock";
+
+    /** Clients repeat a request within this time: the default of {@code retry.backoff.max.ms}, with its jitter. */
+    private static final Duration BETWEEN_RETRIES = Duration.ofMillis(1_500);
+
+    /** One step of the clients' clock. */
+    private static final Duration STEP = Duration.ofSeconds(5);
+
+    /** A retry may need a step for its back-off, one for new metadata, and one to be sent. */
+    private static final int STEPS_BETWEEN_RETRIES = 3;
+
+    private final FaultInjector injector;
+    private final List<Timeout> timeouts;
+    private final boolean isShortened;
+    private final Retries retries = new Retries();
+
+    private BrokerOutage(boolean isAtSend, ApplicationProfile profile, FaultInjector injector) {
+        this.injector = injector;
+        this.timeouts = ClientTime.isReadByClients()
+                ? List.of()
+                : profile.instances().stream()
+                        .flatMap(instance -> injector.traffic.gateways().timeouts().of(instance).stream())
+                        .toList();
+        boolean isOfProducer = isAtSend || profile.cycle().has(Role.END);
+        this.isShortened = timeouts.stream().anyMatch(one -> one.isOfProducer() == isOfProducer);
+        if (!isAtSend && profile.cycle().has(Role.PRODUCE) && !isShortened && !ClientTime.isReadByClients()) {
+            throw new CannotInject("only one outage of the brokers is waited for in real time. " + HOW);
+        }
+        timeouts.forEach(Timeout::shorten);
+    }
+
+    /** @param leftOut the kinds of faults that the test has named in {@code without}. A send that is given up is a failed one */
+    static Stream<StepFault> faults(Set<ClientFault> leftOut) {
+        return Stream.of(
+                fault(true)
+                        .at((_, sends) -> sends.filter(
+                                        send -> send.isInTransaction() || !leftOut.contains(ClientFault.FAILED_SEND))
+                                .limit(1)),
+                fault(false)
+                        .at((profile, commits) -> commits.filter(commit -> isAwaited(commit, profile.cycle()))
+                                .limit(1)));
+    }
+
+    private static boolean isAwaited(Step commit, WorkCycle cycle) {
+        return !cycle.isPeriodic(commit) && cycle.membership() != Membership.SHARE;
+    }
+
+    private static StepFault fault(boolean isAtSend) {
+        FaultName name = new FaultName(
+                "an outage of the brokers", "outage of the brokers", Link.AT, "the brokers refuse the %s until it times out");
+        return new StepFault(
+                        ClientFault.BROKER_OUTAGE,
+                        name,
+                        NEEDS,
+                        step -> isAtSend ? step.isSend() : step.role() == Role.COMMIT || step.role() == Role.END,
+                        Trait.REFUSES,
+                        Trait.LASTS,
+                        Trait.REBALANCES)
+                .running((profile, injector) -> new BrokerOutage(isAtSend, profile, injector))
+                .curingLoss(seen -> seen.cycle().has(Role.END)
+                        ? Cure.SEEK_AFTER_ABORT
+                        : isAtSend ? Cure.CHECK_SENDS : seen.cureOfLoss());
+    }
+
+    @Override
+    public void begin(TriggeredRequest hit) {
+        refuse(hit.exchange());
+        retries.watch(hit.exchange());
+        injector.traffic.disturbAll((exchange, steps) -> {
+            if (exchange.isAnswered()) {
+                return false;
+            }
+            // The request after the one that was given up is the first that gets through.
+            boolean isOver = exchange.gateway() == hit.gateway() ? retries.isGivenUpAt(exchange) : retries.isGivenUp();
+            if (!isOver && steps.contains(hit.step())) {
+                refuse(exchange);
+            }
+            return false;
+        });
+    }
+
+    private static void refuse(Exchange exchange) {
+        ApiKey api = Objects.requireNonNull(exchange.apiKey());
+        exchange.refuse(Objects.requireNonNull(RetriableErrors.BY_REQUEST.get(api)));
+    }
+
+    @Override
+    public String end(TriggeredRequest hit) {
+        // The producer delivers the batches behind one that has expired, and no application can prevent that.
+        injector.workload.allowReplayOrder();
+        injector.workload.sendMore();
+        BooleanSupplier hasGoneOn = () -> retries.isGivenUp()
+                || hit.isOvertaken()
+                || hit.activity().group().hasLeft()
+                || injector.traffic.of(hit.instance()) != hit.activity();
+        boolean isGivenUp = ClientTime.isReadByClients()
+                ? advanceUntil(hasGoneOn)
+                : injector.waits.until(
+                        Outages.LONGEST, () -> hasGoneOn.getAsBoolean() || retries.isSilentFor(BETWEEN_RETRIES));
+        String crash = hit.step().isSend() ? injector.crashIfOvertaken(hit) : "";
+        close();
+        String errors = "got retriable errors for " + hit.request();
+        if (isGivenUp) {
+            return errors + " until it gave up" + (isShortened ? ", with shortened timeouts" : "") + crash;
+        }
+        if (ClientTime.isReadByClients() || isShortened) {
+            return errors + ", and was still retrying after three minutes of its time";
+        }
+        injector.workload.notTried(LONGER, "the client was still retrying after 10 s. " + HOW);
+        return errors + " for 10 s";
+    }
+
+    private boolean advanceUntil(BooleanSupplier hasGoneOn) {
+        int silentSteps = 0;
+        for (long left = ClientTimeouts.OUTAGE.dividedBy(STEP); left > 0; left--) {
+            int before = retries.count();
+            injector.attempt(() -> injector.cluster.clock().withClients().advance(STEP));
+            silentSteps = retries.count() > before ? 0 : silentSteps + 1;
+            if (hasGoneOn.getAsBoolean()
+                    || (silentSteps >= STEPS_BETWEEN_RETRIES
+                            && !injector.waits.until(BETWEEN_RETRIES, () -> retries.count() > before))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void close() {
+        timeouts.forEach(Timeout::restore);
+    }
+}

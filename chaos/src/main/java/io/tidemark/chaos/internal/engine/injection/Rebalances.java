@@ -1,0 +1,129 @@
+package io.tidemark.chaos.internal.engine.injection;
+
+import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event.EVICTION;
+import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event.IDLE_REBALANCE;
+import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event.JOIN;
+import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event.LATE_REQUEST;
+import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event.LEAVE;
+import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.of;
+
+import io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event;
+import io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Work;
+import io.tidemark.chaos.internal.engine.injection.StepFault.Trait;
+import io.tidemark.chaos.internal.engine.traffic.Step;
+import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
+import io.tidemark.chaos.internal.engine.traffic.WorkCycle.Membership;
+import io.tidemark.requests.ClientFault;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes a fault of each {@link RebalanceSequence}, and chooses those that a verdict tries. */
+final class Rebalances {
+    /**
+     * Each event meets each state of the work, and each two events share a sequence. A later rebalance may repair what an earlier one has
+     * done, so each event is also the last one once.
+     */
+    private static final List<RebalanceSequence> COVER = List.of(
+            of(Work.OF_FIRST_PARTITION, JOIN),
+            of(Work.OF_LAST_PARTITION, JOIN),
+            of(Work.FAILING, JOIN),
+            of(Work.FAILING, LEAVE),
+            of(Work.FAILING, EVICTION),
+            of(Work.FAILING, IDLE_REBALANCE),
+            of(Work.FAILING, LATE_REQUEST),
+            of(Work.IN_PROGRESS, JOIN, LEAVE, IDLE_REBALANCE),
+            of(Work.IN_PROGRESS, EVICTION, LATE_REQUEST, LEAVE),
+            of(Work.IN_PROGRESS, JOIN, IDLE_REBALANCE, EVICTION),
+            of(Work.IN_PROGRESS, IDLE_REBALANCE, JOIN, LATE_REQUEST),
+            of(Work.FETCHED, LEAVE, JOIN),
+            of(Work.FETCHED, EVICTION, IDLE_REBALANCE),
+            of(Work.FETCHED, LATE_REQUEST));
+
+    /** The events that only a share group has take the places of those that it lacks. */
+    private static final Map<Event, Event> IN_SHARE_GROUP =
+            Map.of(IDLE_REBALANCE, Event.LOST_LOCK, LATE_REQUEST, Event.LOST_ACKNOWLEDGEMENT);
+
+    private final boolean triesAll;
+    private final Set<ClientFault> leftOut;
+    private final Map<List<Object>, Set<RebalanceSequence>> covers = new HashMap<>();
+    private final Map<RebalanceSequence, StepFault> faults = new LinkedHashMap<>();
+
+    /** @param leftOut the kinds of faults that the test has named in {@code without} */
+    Rebalances(boolean triesAll, Set<ClientFault> leftOut) {
+        this.triesAll = triesAll;
+        this.leftOut = leftOut;
+        RebalanceSequence.all().forEach(sequence -> faults.put(sequence, faultOf(sequence)));
+    }
+
+    /** Returns the faults of all sequences, the shortest first. Only the chosen ones have steps that are worth a trial. */
+    Stream<StepFault> faults() {
+        return faults.values().stream();
+    }
+
+    /** Returns the fixed list for a kind of group. Events that cannot happen in it are dropped. */
+    static Set<RebalanceSequence> coverOf(Membership group, boolean hasPeers) {
+        return COVER.stream()
+                .map(one -> new RebalanceSequence(
+                        group == Membership.SHARE && one.work().isOfOnePartition() ? Work.IN_PROGRESS : one.work(),
+                        one.events().stream()
+                                .map(event ->
+                                        group == Membership.SHARE ? IN_SHARE_GROUP.getOrDefault(event, event) : event)
+                                .filter(event -> event.isPossibleIn(group, hasPeers))
+                                .toList()))
+                .filter(one -> !one.events().isEmpty())
+                .collect(Collectors.toSet());
+    }
+
+    private StepFault faultOf(RebalanceSequence sequence) {
+        boolean isFetched = sequence.work() == Work.FETCHED;
+        Trait[] traits = Stream.concat(
+                        Stream.of(Trait.REBALANCES, Trait.SEQUENCE),
+                        Stream.concat(
+                                Stream.of(Trait.REFUSES).filter(_ -> sequence.work() == Work.FAILING),
+                                Stream.of(Trait.OF_DEPLOYMENT).filter(_ -> sequence.hasOnlyJoinsAndLeaves())))
+                .toArray(Trait[]::new);
+        return new StepFault(
+                        ClientFault.REBALANCE,
+                        sequence.name(),
+                        Zombie.NEEDS,
+                        isFetched ? Step::isFetch : Step::isOutput,
+                        traits)
+                .at((profile, possible) -> isChosen(sequence, profile)
+                        ? possible.filter(step -> sequence.work() != Work.FAILING || mayFail(step, profile.cycle()))
+                                .limit(1)
+                        : Stream.empty())
+                .shortenedTo(() -> faults.entrySet().stream()
+                        .filter(other -> other.getKey().isPartOf(sequence))
+                        .map(Map.Entry::getValue)
+                        .toList())
+                .running((profile, injector) -> new RebalanceCourse(sequence, profile, injector))
+                .curingLoss(seen -> Cure.HANDLE_REVOCATION);
+    }
+
+    private boolean isChosen(RebalanceSequence sequence, ApplicationProfile profile) {
+        Membership group = profile.cycle().membership();
+        if (!sequence.isPossibleIn(group, profile.hasPeers())) {
+            return false;
+        }
+        if (sequence.work() == Work.FETCHED && !NewMembers.mayCollect(profile.cycle())) {
+            return false;
+        }
+        return triesAll
+                || covers.computeIfAbsent(List.of(group, profile.hasPeers()), _ -> coverOf(group, profile.hasPeers()))
+                        .contains(sequence);
+    }
+
+    /** A test that has left out the errors of a step does not get them during a rebalance either. */
+    private boolean mayFail(Step step, WorkCycle cycle) {
+        Set<ClientFault> errors = step.isToService()
+                ? Set.of(ClientFault.SERVICE_ERROR, ClientFault.SERVICE_OUTAGE)
+                : Set.of(step.isInTransaction() ? ClientFault.ABORTED_TRANSACTION : ClientFault.FAILED_SEND);
+        return Collections.disjoint(errors, leftOut) && !cycle.opaque().contains(step);
+    }
+}
