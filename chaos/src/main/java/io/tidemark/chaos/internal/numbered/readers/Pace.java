@@ -7,10 +7,17 @@ import java.time.Duration;
 /** Decides when something is read again, so that what is slow to read leaves most of the time to the application. */
 final class Pace {
     private static final Duration CHEAP = Duration.ofMillis(50);
+    private static final Duration BETWEEN_WRITES = Duration.ofMillis(10);
     private static final int PAUSES_AFTER_A_WRITE = 3;
     private static final int PAUSES_AT_REST = 10;
 
     private long changesAtRead = -1;
+    private long changesAtLook = -1;
+
+    /** When the first and the last of the unread writes were noticed. */
+    private long firstWriteNanos;
+
+    private long writeNanos;
     private long changedNanos;
     private long endNanos;
     private Duration cost = Duration.ZERO;
@@ -23,9 +30,20 @@ final class Pace {
      * @param isFresh true if no answered write may be missing
      */
     boolean isDue(long changes, boolean isFresh) {
+        if (changes != changesAtLook) {
+            writeNanos = SystemTime.nanos();
+            firstWriteNanos = changesAtLook == changesAtRead ? writeNanos : firstWriteNanos;
+            changesAtLook = changes;
+        }
         boolean isCheap = cost.compareTo(CHEAP) < 0;
         if (changes != changesAtRead) {
-            return isFresh || isCheap || SystemTime.hasPassed(cost.multipliedBy(PAUSES_AFTER_A_WRITE), endNanos);
+            // A reading in the middle of a batch is outdated at once, and slows the application down.
+            boolean isWriting = !SystemTime.hasPassed(BETWEEN_WRITES, writeNanos)
+                    && !SystemTime.hasPassed(Timing.MOMENT, Math.max(endNanos, firstWriteNanos));
+            return isFresh
+                    || changesAtRead < 0
+                    || (!isWriting
+                            && (isCheap || SystemTime.hasPassed(cost.multipliedBy(PAUSES_AFTER_A_WRITE), endNanos)));
         }
         return (isFresh && (isCheap || !isSettled))
                 || (SystemTime.hasPassed(Timing.MOMENT, endNanos)

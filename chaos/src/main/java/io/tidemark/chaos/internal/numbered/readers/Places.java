@@ -99,8 +99,10 @@ public final class Places implements AutoCloseable {
         traffic.starts().onInput();
         Set<String> written = traffic.topics().written().keySet();
         Map<String, Place> places = new TreeMap<>();
-        topics.read(topic -> written.contains(topic) && mayHaveEffects(topic))
+        if (!written.isEmpty()) {
+            topics.read(topic -> written.contains(topic) && mayHaveEffects(topic))
                 .forEach(topic -> places.put(topic.name(), topic.with(traitsOf(topic.name()))));
+        }
         requests.read().forEach(kind -> places.put(kind.name(), kind));
         stores.read(isFresh).forEach(table -> places.put(table.name(), table));
         for (FunctionTable function : functions) {

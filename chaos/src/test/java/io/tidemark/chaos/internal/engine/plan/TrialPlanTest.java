@@ -38,6 +38,7 @@ class TrialPlanTest {
 
     private final Set<ClientFault> kinds = StepFaults.byDefault();
     private final Set<Step> opaque = new HashSet<>();
+    private final Set<ClientFault> leftOut = new HashSet<>();
     private final Coverage coverage = new Coverage();
     private OptionalInt kills = OptionalInt.empty();
     private String firstTrial = "";
@@ -94,6 +95,17 @@ class TrialPlanTest {
                         "a kill after request to db (select)",
                         "a lost answer to request to db (select)",
                         "an outage at request to db (select)");
+    }
+
+    @Test
+    void errorsThatTheTestHasLeftOutAreNoPartOfOtherFaults() {
+        List<String> withErrors =
+                List.of("a join during a failing PRODUCE to bills", "an outage of the brokers at PRODUCE to bills");
+        assertThat(trials(FETCH, SEND, COMMIT)).extracting(Trial::name).containsAll(withErrors);
+
+        leftOut.add(ClientFault.FAILED_SEND);
+
+        assertThat(trials(FETCH, SEND, COMMIT)).extracting(Trial::name).doesNotContainAnyElementsOf(withErrors);
     }
 
     @Test
@@ -203,7 +215,7 @@ class TrialPlanTest {
                 List.of(steps), opaque, Set.of(), Membership.CLASSIC, Set.of(WorkCycle.Trait.COMMITS_PROMPTLY));
         return new TrialPlan(
                 () -> List.of(new ApplicationProfile(cycle, List.of(0, 1), false, Set.of("bills"))),
-                new FaultSelection(kinds, kills, firstTrial.isEmpty() ? onlyTrial : firstTrial, onlyTrial));
+                new FaultSelection(kinds, kills, firstTrial.isEmpty() ? onlyTrial : firstTrial, onlyTrial), StepFaults.ofVerdict(false, leftOut));
     }
 
     private List<Trial> trials(Step... steps) {
