@@ -48,8 +48,8 @@ class RebalanceSequencesIT {
         POLLS_WHILE_RETRYING,
         /** It forgets that it has paused when its unfinished records are all revoked. */
         STAYS_PAUSED,
-        /** It drops its unfinished records if it gets a further partition. */
-        DROPS_WHEN_IT_GETS_MORE,
+        /** It skips the input of a partition that has gone and come back during one send. */
+        SKIPS_A_RETURNED_PARTITION,
         /** It ends if a partition with unfinished records is revoked. */
         ENDS_AT_REVOCATION
     }
@@ -84,7 +84,7 @@ class RebalanceSequencesIT {
         ExactlyOnceVerdict verdict = verdict(
                 Group.COOPERATIVE,
                 Mistake.STAYS_PAUSED,
-                test -> test.only(ClientFault.REBALANCE).trialsBetween(first, last).patience(Duration.ofSeconds(7)));
+                test -> test.only(ClientFault.REBALANCE).trialsBetween(first, last));
 
         assertThat(verdict.questions())
                 .as("%s", verdict)
@@ -97,11 +97,11 @@ class RebalanceSequencesIT {
     void tellsAFindingByTheShortestSequence() throws Exception {
         ExactlyOnceVerdict verdict = verdict(
                 Group.COOPERATIVE,
-                Mistake.DROPS_WHEN_IT_GETS_MORE,
+                Mistake.SKIPS_A_RETURNED_PARTITION,
                 test -> test.only(ClientFault.REBALANCE).without(ClientFault.FAILED_SEND));
 
         assertThat(verdict.report().replaceAll("\\s+", " "))
-                .contains("1. A record to bills is lost if another member leaves while its send to bills is under way.");
+                .contains("1. A record to bills is lost if another member joins, and then another member leaves while its send to bills is under way.");
     }
 
     @Test
@@ -136,7 +136,8 @@ class RebalanceSequencesIT {
                     .to("bills")
                     .group("billing")
                     .atLeastOnce()
-                    .inAnyOrder();
+                    .inAnyOrder()
+.patience(Duration.ofSeconds(mistake == Mistake.NONE ? 60 : 7));
             return choice.apply(test)
                     .pipeline(2, instance -> new Ending(instance, group, mistake))
                     .verdict();
@@ -191,6 +192,7 @@ class RebalanceSequencesIT {
         private final Deque<ConsumerRecord<String, String>> unfinished = new ArrayDeque<>();
         private ConsumerRecord<String, String> sending;
         private Future<?> sent;
+        private Future<?> sentAtRevocation;
         private boolean isPaused;
 
         Relay(Life started, Group group, Mistake mistake, Runnable onEnd) {
@@ -249,6 +251,7 @@ class RebalanceSequencesIT {
             if (mistake == Mistake.POLLS_WHILE_RETRYING) {
                 return;
             }
+            sentAtRevocation = consumer.assignment().size() > partitions.size() ? sent : null;
             boolean hadWork = unfinished.removeIf(
                     record -> partitions.contains(new TopicPartition(record.topic(), record.partition())));
             if (hadWork && mistake == Mistake.ENDS_AT_REVOCATION) {
@@ -265,10 +268,11 @@ class RebalanceSequencesIT {
             if (isPaused && mistake != Mistake.POLLS_WHILE_RETRYING) {
                 consumer.pause(partitions);
             }
-            if (mistake == Mistake.DROPS_WHEN_IT_GETS_MORE
-                    && !partitions.isEmpty()
-                    && consumer.assignment().size() > partitions.size()) {
-                unfinished.clear();
+            if (mistake == Mistake.SKIPS_A_RETURNED_PARTITION
+                    && sent != null
+                    && sent.equals(sentAtRevocation)
+                    && !partitions.isEmpty()) {
+                consumer.seekToEnd(partitions);
             }
         }
     }

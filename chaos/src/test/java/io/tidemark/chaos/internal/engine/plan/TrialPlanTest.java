@@ -189,7 +189,7 @@ class TrialPlanTest {
         plan.reportRest(coverage, true);
 
         assertThat(Stream.of(FaultKind.values()).map(report().scope()::extentOf))
-                .containsExactly(Extent.FINISHED, Extent.BEGUN, Extent.NOT_APPLICABLE, Extent.NOT_CHOSEN);
+                .containsExactly(Extent.FINISHED, Extent.BEGUN, Extent.NOT_BEGUN, Extent.NOT_CHOSEN);
     }
 
     @Test
