@@ -1,0 +1,52 @@
+package io.tidemark.gallery.reported;
+
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+
+/** The work of a consumer: a correct write of each record to the output topic. Thread-safe. */
+final class Forwarder implements AutoCloseable {
+    private static final Duration BACK_OFF = Duration.ofMillis(200);
+
+    private final KafkaProducer<String, String> producer;
+
+    Forwarder(String servers) {
+        producer = new KafkaProducer<>(Clients.producer(servers));
+    }
+
+    /** Returns when the brokers have the record, and throws if they may not have it. */
+    void forward(ConsumerRecord<String, String> record) {
+        try {
+            producer.send(new ProducerRecord<>(Clients.OUTPUT, record.key(), record.value()))
+                    .get();
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("Cannot forward " + record.value(), e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("Interrupted while forwarding " + record.value(), e);
+        }
+    }
+
+    /** Tries again after each failure. Throws only if the thread is interrupted. */
+    void forwardUntilDone(ConsumerRecord<String, String> record) {
+        while (true) {
+            try {
+                forward(record);
+                return;
+            } catch (RuntimeException e) {
+                LockSupport.parkNanos(BACK_OFF.toNanos());
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        producer.close(Duration.ofSeconds(5));
+    }
+}
