@@ -12,6 +12,7 @@ final class Forwarder implements AutoCloseable {
     private static final Duration BACK_OFF = Duration.ofMillis(200);
 
     private final KafkaProducer<String, String> producer;
+    private volatile boolean isClosed;
 
     Forwarder(String servers) {
         producer = new KafkaProducer<>(Clients.producer(servers));
@@ -30,7 +31,7 @@ final class Forwarder implements AutoCloseable {
         }
     }
 
-    /** Tries again after each failure. Throws only if the thread is interrupted. */
+    /** Tries again after each failure. Throws only if this is closed or the thread is interrupted. */
     void forwardUntilDone(ConsumerRecord<String, String> record) {
         while (true) {
             try {
@@ -38,7 +39,7 @@ final class Forwarder implements AutoCloseable {
                 return;
             } catch (RuntimeException e) {
                 LockSupport.parkNanos(BACK_OFF.toNanos());
-                if (Thread.currentThread().isInterrupted()) {
+                if (isClosed || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
             }
@@ -47,6 +48,7 @@ final class Forwarder implements AutoCloseable {
 
     @Override
     public void close() {
+        isClosed = true;
         producer.close(Duration.ofSeconds(5));
     }
 }
