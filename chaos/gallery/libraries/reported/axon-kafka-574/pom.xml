@@ -12,11 +12,11 @@
   <description>A transactional producer whose commit has timed out returns to the pool, and nothing is published again.</description>
 
   <properties>
-    <!-- The mend is merged, but no release has it yet. -->
+    <!-- The mend is in 4.12.1, which Maven could not resolve. Without a control, this bug counts in no half. -->
     <bug.version>4.12.0</bug.version>
     <mended.version></mended.version>
     <latest.version>4.12.0</latest.version>
-    <half>first</half>
+    <half>none</half>
     <found>false</found>
   </properties>
 
