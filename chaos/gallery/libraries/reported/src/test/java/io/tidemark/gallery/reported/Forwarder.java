@@ -3,6 +3,7 @@ package io.tidemark.gallery.reported;
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -33,13 +34,20 @@ final class Forwarder implements AutoCloseable {
 
     /** Tries again after each failure. Throws only if this is closed or the thread is interrupted. */
     void forwardUntilDone(ConsumerRecord<String, String> record) {
+        forwardUntilDone(record, () -> false);
+    }
+
+    /** Also throws after a failure while the application is stopping, for one that waits for its work before it closes this. */
+    void forwardUntilDone(ConsumerRecord<String, String> record, BooleanSupplier isStopping) {
         while (true) {
             try {
                 forward(record);
                 return;
             } catch (RuntimeException e) {
                 LockSupport.parkNanos(BACK_OFF.toNanos());
-                if (isClosed || Thread.currentThread().isInterrupted()) {
+                if (isClosed
+                        || isStopping.getAsBoolean()
+                        || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
             }

@@ -3,6 +3,7 @@ package io.tidemark.gallery.reported;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.exactlyonce.ExactlyOnce;
 import io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict;
+import io.tidemark.chaos.exactlyonce.OpenQuestion;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
@@ -54,13 +55,18 @@ abstract class PlainVerdict {
         String results = System.getProperty("reported.results");
         if (results != null) {
             Files.writeString(Path.of(results, "report.txt"), verdict.report());
+            String question = verdict.questions().stream()
+                    .map(OpenQuestion::difference)
+                    .findFirst()
+                    .orElse("");
             Files.writeString(
                     Path.of(results, "result.txt"),
-                    "%s %d %d%n"
+                    "%s %d %d %s%n"
                             .formatted(
                                     verdict.conclusion(),
                                     verdict.findings().size(),
-                                    verdict.questions().size()));
+                                    verdict.questions().size(),
+                                    question));
         }
         verdict.assertHolds();
     }

@@ -26,10 +26,10 @@ final class AutoCommitLoop implements AutoCloseable {
     }
 
     /** After a failure it seeks back, because closing the consumer commits the position. */
-    private static void process(
+    private void process(
             KafkaConsumer<String, String> consumer, ConsumerRecords<String, String> records, Forwarder work) {
         try {
-            records.forEach(work::forwardUntilDone);
+            records.forEach(record -> work.forwardUntilDone(record, () -> isClosed));
         } catch (RuntimeException e) {
             records.partitions()
                     .forEach(partition -> consumer.seek(
@@ -41,9 +41,6 @@ final class AutoCommitLoop implements AutoCloseable {
     @Override
     public void close() throws InterruptedException {
         isClosed = true;
-        if (!thread.join(Duration.ofSeconds(5))) {
-            thread.interrupt();
-            thread.join();
-        }
+        thread.join();
     }
 }

@@ -23,7 +23,9 @@ final class CooperativeReceiver implements AutoCloseable {
                     work.forwardUntilDone(record);
                     record.receiverOffset().acknowledge();
                 })
-                .subscribe(_ -> {}, e -> LoggerFactory.getLogger(CooperativeReceiver.class).error("The receiver has ended", e));
+                .subscribe(
+                        _ -> {},
+                        e -> LoggerFactory.getLogger(CooperativeReceiver.class).error("The receiver has ended", e));
     }
 
     @Override
