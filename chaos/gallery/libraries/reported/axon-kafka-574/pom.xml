@@ -9,7 +9,7 @@
 
   <artifactId>axon-kafka-574</artifactId>
   <url>https://github.com/AxonFramework/extension-kafka/issues/574</url>
-  <description>A transactional producer whose commit has timed out returns to the pool, and nothing is published again.</description>
+  <description>A transactional producer that has failed for good returns to the pool, and nothing is published again.</description>
 
   <properties>
     <!-- The mend is in 4.12.1, which Maven could not resolve. Without a control, this bug counts in no half. -->

@@ -3,9 +3,9 @@ package io.tidemark.gallery.reported;
 import io.tidemark.Cluster;
 import org.junit.jupiter.api.Test;
 
-class KeyedProcessorTest extends PlainVerdict {
+class UnorderedProcessorTest extends PlainVerdict {
     @Test
     void verdict(Cluster cluster) throws Exception {
-        judge(forwarding(cluster, KeyedProcessor::new));
+        judge(forwarding(cluster, UnorderedProcessor::new).inAnyOrder());
     }
 }

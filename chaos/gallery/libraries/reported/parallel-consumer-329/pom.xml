@@ -7,17 +7,17 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>parallel-consumer-606</artifactId>
-  <url>https://github.com/confluentinc/parallel-consumer/issues/606</url>
-  <description>Work that was waiting when its partition was revoked stays in the queues, and blocks the records that follow.</description>
+  <artifactId>parallel-consumer-329</artifactId>
+  <url>https://github.com/confluentinc/parallel-consumer/issues/329</url>
+  <description>A commit while the first record behind a transaction marker is in progress crashes the encoder of offsets, and the consumer ends.</description>
 
   <properties>
     <!-- These two are old on purpose: a release with the bug, and one with its mend. -->
-    <bug.version>0.5.2.6</bug.version>
-    <mended.version>0.5.2.7</mended.version>
+    <bug.version>0.5.1.0</bug.version>
+    <mended.version>0.5.2.5</mended.version>
     <latest.version>0.5.3.3</latest.version>
     <!-- A client of the time of these releases. -->
-    <kafka.clients.version>3.5.2</kafka.clients.version>
+    <kafka.clients.version>3.1.2</kafka.clients.version>
     <half>first</half>
     <found>false</found>
   </properties>
