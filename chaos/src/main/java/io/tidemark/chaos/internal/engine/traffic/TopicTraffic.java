@@ -29,6 +29,7 @@ public final class TopicTraffic {
     private final Set<String> writtenPlainly = ConcurrentHashMap.newKeySet();
     private final Set<String> read = ConcurrentHashMap.newKeySet();
     private final Set<String> readUncommitted = ConcurrentHashMap.newKeySet();
+    private final Map<String, Set<String>> shareGroups = new ConcurrentHashMap<>();
 
     TopicTraffic(Gateways gateways, StartupRequests starts) {
         this.starts = starts;
@@ -56,7 +57,13 @@ public final class TopicTraffic {
                 }
             });
         } else if (exchange.request() instanceof ShareFetchRequest fetch) {
-            fetch.topics().forEach(topic -> read.add(gateways.topicName(topic.topicId())));
+            fetch.topics().forEach(topic -> {
+                String name = gateways.topicName(topic.topicId());
+                read.add(name);
+                shareGroups
+                        .computeIfAbsent(name, _ -> ConcurrentHashMap.newKeySet())
+                        .add(String.valueOf(fetch.groupId()));
+            });
         } else if (exchange.request() instanceof JoinGroupRequest join && "connect".equals(join.protocolType())) {
             groupsOfWorkers.add(join.groupId());
         }
@@ -98,6 +105,11 @@ public final class TopicTraffic {
     /** Returns true if a consumer has fetched the topic with {@code isolation.level=read_uncommitted}. */
     public boolean isReadUncommitted(String topic) {
         return readUncommitted.contains(topic);
+    }
+
+    /** Returns the share groups that have fetched the topic. */
+    public Set<String> shareGroupsOf(String topic) {
+        return Set.copyOf(shareGroups.getOrDefault(topic, Set.of()));
     }
 
     public boolean isRead(String topic) {

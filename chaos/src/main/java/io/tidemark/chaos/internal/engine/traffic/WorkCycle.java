@@ -46,6 +46,12 @@ public record WorkCycle(
         READS_UNCOMMITTED,
         /** A later stage, in this application or in another, fetches with {@code read_uncommitted} what it sends in transactions. */
         OUTPUT_READ_UNCOMMITTED,
+        /** A share group fetches its input with {@code share.isolation.level=read_uncommitted}. */
+        SHARES_UNCOMMITTED,
+        /** The later stage of {@link #OUTPUT_READ_UNCOMMITTED} is a share group. */
+        OUTPUT_SHARED_UNCOMMITTED,
+        /** It has set {@code spring.kafka.producer.transaction-id-prefix}. */
+        BOOT_TRANSACTIONS,
         /** Its listener is one of Spring for Apache Kafka. */
         SPRING,
         /** Spring Cloud Stream has made that listener. */
@@ -54,6 +60,10 @@ public record WorkCycle(
         STREAMS,
         /** It has more steps than are kept. */
         TOO_MANY_STEPS
+    }
+
+    public WorkCycle with(Set<Trait> otherTraits) {
+        return new WorkCycle(steps, opaque, repeated, membership, otherTraits);
     }
 
     public boolean has(Trait trait) {
