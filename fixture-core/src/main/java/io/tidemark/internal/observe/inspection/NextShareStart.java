@@ -12,7 +12,7 @@ final class NextShareStart {
     private static final long TIMEOUT_MS = 10_000;
     private static final long UNKNOWN = -1;
     private static final byte BROKER = 4;
-    private static final byte GROUP = 32;
+    static final byte GROUP = 32;
     private static final byte DEFAULT_SOURCE = 5;
 
     private NextShareStart() {}
@@ -49,7 +49,7 @@ final class NextShareStart {
                 .orElse("latest");
     }
 
-    private static DescribeConfigsRequest.DescribeConfigsResource config(byte type, String resource, String key) {
+    static DescribeConfigsRequest.DescribeConfigsResource config(byte type, String resource, String key) {
         return new DescribeConfigsRequest.DescribeConfigsResource()
                 .setResourceType(type)
                 .setResourceName(resource)

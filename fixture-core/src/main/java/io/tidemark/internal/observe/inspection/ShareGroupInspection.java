@@ -3,6 +3,8 @@ package io.tidemark.internal.observe.inspection;
 import io.tidemark.broker.faults.control.BrokerCommand.InspectShareGroup;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.DescribeConfigsRequest;
+import io.tidemark.broker.protocol.message.DescribeConfigsResponse;
 import io.tidemark.broker.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.tidemark.broker.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.tidemark.broker.protocol.message.DescribeShareGroupOffsetsResponse;
@@ -101,6 +103,19 @@ public final class ShareGroupInspection {
                 () -> described.members().stream()
                         .collect(Collectors.toMap(
                                 member -> member.memberId(), member -> Set.copyOf(member.subscribedTopicNames()))));
+    }
+
+    /** Returns the {@code share.isolation.level} of a group; empty if no broker tells it. */
+    public static Optional<String> isolationLevel(ClusterNodes nodes, String groupId) {
+        DescribeConfigsRequest request = new DescribeConfigsRequest()
+                .setResources(List.of(NextShareStart.config(NextShareStart.GROUP, groupId, "share.isolation.level")));
+        return nodes.brokers().stream()
+                .flatMap(broker -> Stream.ofNullable(
+                        CoordinatorRequests.ask(broker, request, DescribeConfigsResponse.class, TIMEOUT_MS)))
+                .flatMap(response -> response.results().stream())
+                .flatMap(result -> result.configs().stream())
+                .flatMap(config -> Stream.ofNullable(config.value()))
+                .findFirst();
     }
 
     /** Ends the locks of all records that members of a group have acquired, and returns the number of records. */

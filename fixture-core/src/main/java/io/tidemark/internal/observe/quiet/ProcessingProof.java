@@ -197,8 +197,16 @@ public final class ProcessingProof {
                                 .isPresent()
                 ? ". It has received the same record " + count
                         + " times. If it gives a record up after rollbacks, it must"
-                        + " commit its offset; in Spring, set commitRecovered of the DefaultAfterRollbackProcessor"
+                        + " commit its offset"
+                        + (last != null && isSpringListener(last.clientId())
+                                ? "; in Spring, set commitRecovered of the DefaultAfterRollbackProcessor"
+                                : "")
                 : "";
+    }
+
+    private boolean isSpringListener(String clientId) {
+        return local.applications().stream()
+                .anyMatch(application -> application.listeners().containsKey(clientId));
     }
 
     private void checkInput() {

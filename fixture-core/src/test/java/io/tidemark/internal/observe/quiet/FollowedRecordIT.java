@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.ClusterAccount;
+import io.tidemark.ClusterWork;
+import io.tidemark.clients.LocalClients;
+import io.tidemark.internal.clients.SendBuffer;
 import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.observe.quiet.Obstacle.Kind;
 import java.time.Duration;
@@ -236,7 +239,31 @@ class FollowedRecordIT {
             billing.seek(ORDERS, 0);
             assertThat(billing.poll(LONG)).hasSize(1);
 
+            assertThatThrownBy(check)
+                    .hasMessageContaining("after rollbacks")
+                    .hasMessageNotContaining("commitRecovered");
+
+            String clientId = shop.cluster
+                    .group("billing")
+                    .snapshot()
+                    .members()
+                    .getFirst()
+                    .clientId();
+            ClusterWork.localClients(shop.cluster)
+                    .add(new SpringContext(Map.of(clientId, new LocalClients.Listener("billing", false))));
             assertThatThrownBy(check).hasMessageContaining("commitRecovered");
+        }
+    }
+
+    private record SpringContext(Map<String, LocalClients.Listener> listeners) implements LocalClients.Application {
+        @Override
+        public List<SendBuffer> buffers() {
+            return List.of();
+        }
+
+        @Override
+        public List<Object> jsonMappers(boolean isKey) {
+            return List.of();
         }
     }
 
