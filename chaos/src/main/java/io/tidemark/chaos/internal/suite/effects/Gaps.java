@@ -5,13 +5,19 @@ import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.audit.origins.Application;
 import io.tidemark.internal.clients.calls.Role;
 import io.tidemark.internal.nodes.account.Account;
+import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.internal.nodes.account.Delivery;
+import io.tidemark.internal.nodes.account.ShareStep;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Says which deliveries of a test {@link Redeliveries} does not repeat, so that their silence is not taken for a pass. */
@@ -27,7 +33,9 @@ final class Gaps {
                                 .anyMatch(write -> start.isBefore(write.when())
                                         && client.topics()
                                                 .contains(write.partition().topic())))
-                .map(client -> "No record came again to share group [" + client.groupId() + "].");
+                .map(ClientProfile::groupId)
+                .distinct()
+                .map(groupId -> ofShareGroup(account, start, groupId));
         boolean hasDropped = !account.hasAllReads()
                 && account.deliveries().stream().allMatch(delivery -> start.isBefore(delivery.when()));
         return hasDropped
@@ -35,6 +43,26 @@ final class Gaps {
                         shared,
                         Stream.of("The test has more deliveries than Tidemark keeps. Only the newest were judged."))
                 : shared;
+    }
+
+    /** Tidemark repeats no delivery to a share group, but an incident, a release or the end of a lock does. */
+    private static String ofShareGroup(Account account, When start, String groupId) {
+        Set<List<Object>> once = new HashSet<>();
+        Set<List<Object>> again = new HashSet<>();
+        account.clients().values().stream()
+                .flatMap(client -> client.shareSteps().stream())
+                .filter(step -> step.type() == ShareStep.Type.ACQUIRED
+                        && step.groupId().equals(groupId)
+                        && start.isBefore(step.when()))
+                .forEach(step -> LongStream.range(step.fromOffset(), step.endOffset())
+                        .mapToObj(offset -> List.<Object>of(step.partition(), offset))
+                        .filter(record -> !once.add(record) || step.deliveryCount() > 1)
+                        .forEach(again::add));
+        return "The effects of a repeated delivery to share group [" + groupId + "] were not compared"
+                + (again.isEmpty()
+                        ? ": Tidemark repeats none to a share group."
+                        : ", although it has got " + again.size() + (again.size() == 1 ? " record" : " records")
+                                + " more than once.");
     }
 
     /** An earlier record cannot come again alone, and not at all after its own commit has succeeded. */

@@ -28,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.CommitFailedException;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
@@ -354,8 +355,14 @@ class RedeliveriesIT {
     }
 
     @Test
-    void shareGroupIsAGap() {
-        Map<String, Object> config = Map.of("bootstrap.servers", cluster.bootstrapServers(), "group.id", "workers");
+    void shareGroupIsAGapThatCountsItsRepeatedRecords() {
+        Map<String, Object> config = Map.of(
+                "bootstrap.servers",
+                cluster.bootstrapServers(),
+                "group.id",
+                "workers",
+                "share.acknowledgement.mode",
+                "explicit");
         try (var worker = new KafkaShareConsumer<>(config, new StringDeserializer(), new StringDeserializer())) {
             worker.subscribe(List.of("orders"));
             await("the member")
@@ -363,10 +370,24 @@ class RedeliveriesIT {
                     .atMost(Duration.ofMinutes(1))
                     .until(() -> worker.poll(Duration.ofMillis(50)).isEmpty()
                             && !ClusterAccount.of(cluster).milestones().isEmpty());
+            await("the start offset")
+                    .pollInSameThread()
+                    .atMost(Duration.ofMinutes(1))
+                    .until(() -> worker.poll(Duration.ofMillis(50)).isEmpty()
+                            && ClusterAccount.sharePartitions(
+                                            cluster, cluster.group("workers").snapshot())
+                                    .stream()
+                                    .anyMatch(state -> state.startOffset() == 0));
+            producer.send(new ProducerRecord<>("orders", "7", "tea"));
+            for (AcknowledgeType type : List.of(AcknowledgeType.RELEASE, AcknowledgeType.ACCEPT)) {
+                worker.acknowledge(worker.poll(Duration.ofMinutes(1)).iterator().next(), type);
+                worker.commitSync();
+            }
 
             assertThat(habits.end().of(Finding.Type.GAP))
                     .extracting(Finding::sentence)
-                    .containsExactly("No record came again to share group [workers].");
+                    .containsExactly(
+                            "The effects of a repeated delivery to share group [workers] were not compared, although it has got 1 record more than once.");
         }
     }
 
