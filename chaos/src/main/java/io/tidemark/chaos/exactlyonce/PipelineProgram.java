@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Pipeline} as the judge runs it. */
@@ -24,7 +25,13 @@ record PipelineProgram(Pipeline pipeline, Optional<WatchedInstance> watched) imp
         static final Work UNKNOWN = new Work("", "", "");
     }
 
-    private record Routed(RunScope run, Gateway gateway, DatabaseLogins logins) implements Routes {
+    private record Routed(RunScope run, Gateway gateway, DatabaseLogins logins, AtomicBoolean asksBoot)
+            implements Routes {
+        @Override
+        public void onBootTransactions() {
+            asksBoot.set(true);
+        }
+
         @Override
         public InetSocketAddress addressOf(String name, String host, int port) {
             InetSocketAddress proxy = gateway.addressOf(name, host, port);
@@ -72,7 +79,13 @@ record PipelineProgram(Pipeline pipeline, Optional<WatchedInstance> watched) imp
     }
 
     static Program.Factory factory(RunScope scope, Work work, DatabaseLogins logins, Pipeline.Factory pipelines) {
+        AtomicBoolean asksBoot = new AtomicBoolean();
         return new Program.Factory() {
+            @Override
+            public boolean asksBootForTransactions() {
+                return asksBoot.get();
+            }
+
             @Override
             public Program behind(Gateway gateway) {
                 Pipeline pipeline = pipelines.create(instance(
@@ -80,7 +93,7 @@ record PipelineProgram(Pipeline pipeline, Optional<WatchedInstance> watched) imp
                         gateway.bootstrapServers(),
                         gateway.instance(),
                         work,
-                        new Routed(scope, gateway, logins)));
+                        new Routed(scope, gateway, logins, asksBoot)));
                 return new PipelineProgram(
                         pipeline,
                         Bypasses.of(scope).flatMap(bypasses -> bypasses.watch(gateway, pipeline.isProcess())));

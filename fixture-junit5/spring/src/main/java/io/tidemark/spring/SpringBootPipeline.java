@@ -205,6 +205,9 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
                             state);
             running = new Running(context, StoppedListeners.in(context), state);
             ServiceBeans.announce(context, outside);
+            if (context.getEnvironment().containsProperty("spring.kafka.producer.transaction-id-prefix")) {
+                outside.onBootTransactions();
+            }
             outside.onRoutable(() -> PropertyServers.routable(context.getEnvironment()));
             outside.onInfrastructure(() -> PropertyServers.infrastructure(context.getEnvironment()));
         } catch (RuntimeException | Error e) {

@@ -107,6 +107,11 @@ public final class InstanceContext {
         bypasses().ifPresent(watch -> services.get().forEach(watch::onRoutable));
     }
 
+    /** Notes that the instance has set {@code spring.kafka.producer.transaction-id-prefix}. */
+    public void onBootTransactions() {
+        routes.onBootTransactions();
+    }
+
     /** Notes a server that the user keeps off the proxy. */
     public void onDirect(InetSocketAddress server) {
         bypasses().ifPresent(watch -> watch.onDirect(server));

@@ -7,6 +7,7 @@ import io.tidemark.chaos.internal.engine.result.TrialResult;
 import io.tidemark.chaos.internal.engine.result.TrialResult.Outcome;
 import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.engine.traffic.Timing;
+import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import io.tidemark.chaos.internal.numbered.described.Promise;
 import io.tidemark.chaos.internal.numbered.trials.OutputCheck;
 import io.tidemark.chaos.internal.numbered.trials.RunState;
@@ -70,8 +71,10 @@ record Learning(LiveApplication live, RunState run, TrialInput workload, List<De
         live.traffic.learn(true);
         FaultSelection selection = live.test.selection();
         boolean isAlone = selection.namesAbortedInput();
-        boolean isUnpromised =
-                live.test.effects() != null && live.readsUncommitted() && !isAlone && live.test.hasAbortedInput();
+        boolean isUnpromised = live.test.effects() != null
+                && live.cycles().stream().anyMatch(cycle -> cycle.has(WorkCycle.Trait.READS_UNCOMMITTED))
+                && !isAlone
+                && live.test.hasAbortedInput();
         if (!live.test.hasAbortedInput()) {
             run.coverage.notTried(FaultSelection.ABORTED_INPUT, "left out by the test");
         } else if (isUnpromised) {

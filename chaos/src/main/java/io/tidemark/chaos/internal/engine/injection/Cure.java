@@ -131,10 +131,12 @@ public enum Cure {
     /** @param isOfVerdict false for a replay, whose tests allow repeats in another way */
     public String text(String topic, Framework framework, boolean isOfVerdict) {
         String alternative = isOfVerdict && this == ONE_TRANSACTION ? ", or declare atLeastOnce()" : "";
+        return text.replace("<topic>", topic) + alternative + additionIn(framework);
+    }
+
+    String additionIn(Framework framework) {
         Framework general = framework == Framework.SPRING_TRANSACTIONS ? Framework.SPRING : framework;
-        return text.replace("<topic>", topic)
-                + alternative
-                + additions.getOrDefault(framework, additions.getOrDefault(general, ""));
+        return additions.getOrDefault(framework, additions.getOrDefault(general, ""));
     }
 
     /** What an application is built with, because each has its own settings. */

@@ -161,7 +161,7 @@ public final class StepFault {
     /** Returns what usually mends an application to which this fault does such damage. */
     public String cure(Symptoms seen) {
         Cure chosen = isHalfSetAside(seen) ? Cure.FINISH_WHAT_IS_BEGUN : choose(read(seen));
-        return chosen.text(seen.topic(), Cure.Framework.of(seen.cycle()), true);
+        return CureText.of(chosen, read(seen));
     }
 
     /**

@@ -5,6 +5,7 @@ import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.engine.traffic.Step;
 import io.tidemark.chaos.internal.engine.traffic.Step.Role;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
@@ -17,6 +18,12 @@ import java.util.Set;
 public record Symptoms(Damage damage, String topic, WorkCycle cycle, Set<Violation.Trait> traits) {
     public static Symptoms of(Violation violation, WorkCycle cycle) {
         return new Symptoms(violation.damage(), violation.topic(), cycle, violation.traits());
+    }
+
+    public Symptoms with(Violation.Trait trait) {
+        Set<Violation.Trait> all = new HashSet<>(traits);
+        all.add(trait);
+        return new Symptoms(damage, topic, cycle, all);
     }
 
     /** Returns true if the output and the offsets are in a transaction, and the consumer commits by itself too, which Spring turns off. */

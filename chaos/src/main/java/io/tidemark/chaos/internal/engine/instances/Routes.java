@@ -17,6 +17,9 @@ public interface Routes {
     /** Notes a database of the instance, whose URL has the address that the instance uses. */
     default void onDatabase(String name, String url, @Nullable String user, @Nullable String password) {}
 
+    /** Notes that the instance has set {@code spring.kafka.producer.transaction-id-prefix}. */
+    default void onBootTransactions() {}
+
     /** Returns true if the instance should not use TLS to this database unless its URL asks for that. */
     default boolean avoidsTls(String name) {
         return false;

@@ -40,6 +40,7 @@ public final class ReportText {
                                 .filter(TrialResult::wasInjected)
                                 .map(TrialResult::story))
                 + section("ended", ends(report).stream())
+                + section("repeated", report.gaps(Gap.Kind.REPEATED).stream().map(Gap::what))
                 + section("not tried", byReason(report.gaps(Gap.Kind.NOT_TRIED)).stream())
                 + section("not checked", byReason(report.gaps(Gap.Kind.NOT_CHECKED)).stream())
                 + (report.page().isEmpty() ? "" : "\n  page: " + report.page());

@@ -121,6 +121,9 @@ public record ReportView(
         parts.put("Compared", Report::compared);
         parts.put("Set aside", Report::setAside);
         parts.put("Instances that have ended", ReportText::ends);
+        parts.put(
+                "Repeats after a clean stop",
+                run -> run.gaps(Gap.Kind.REPEATED).stream().map(Gap::what).toList());
         parts.put("Suspected", ReportText::suspicions);
         parts.put("Faults that were not tried", run -> ReportText.byReason(run.gaps(Gap.Kind.NOT_TRIED)));
         parts.put("Not checked", run -> ReportText.byReason(run.gaps(Gap.Kind.NOT_CHECKED)));

@@ -60,6 +60,7 @@ public final class VerdictView {
         ReportText.suspicions(report).stream().limit(MAX_SUSPICIONS).forEach(one -> notes.add("Suspected: " + one));
         if (report.violations().isEmpty() && report.questions().isEmpty()) {
             report.setAside().forEach(records -> notes.add("Set aside " + records));
+            report.gaps(Gap.Kind.REPEATED).stream().limit(1).forEach(gap -> notes.add("Repeated: " + gap.what()));
             List<String> unchecked =
                     report.gaps(Gap.Kind.NOT_CHECKED).stream().map(Gap::what).toList();
             notes.add("Not checked: " + (unchecked.isEmpty() ? "nothing" : String.join("; ", unchecked)));

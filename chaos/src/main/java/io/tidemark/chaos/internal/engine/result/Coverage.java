@@ -143,6 +143,11 @@ public final class Coverage {
         gaps.add(new Gap(Gap.Kind.ENDED, what, error));
     }
 
+    /** Records repeats that the test allows, and that the application could avoid. */
+    public void repeated(String what) {
+        gaps.add(new Gap(Gap.Kind.REPEATED, what));
+    }
+
     public void notChecked(String what, String why) {
         gaps.add(new Gap(Gap.Kind.NOT_CHECKED, what, why));
     }

@@ -22,6 +22,8 @@ public record Gap(Kind kind, String what, String why) {
         NOT_CHECKED,
         /** An instance has ended by itself, so the verdict relies on a supervisor. The error is in {@code why}. */
         ENDED,
+        /** A clean stop has caused repeats, which the test allows. */
+        REPEATED,
         /** A replay has counted something once or not at all, by the rule in {@code what}. */
         RELIED_ON,
         /** The input of a replay cannot show the mistake in {@code what}. */

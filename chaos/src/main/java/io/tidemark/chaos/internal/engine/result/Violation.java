@@ -44,6 +44,10 @@ public record Violation(
         UNFINISHED,
         /** The input has a dead letter. */
         SET_ASIDE,
+        /** A member of a share group has rejected the input. */
+        REJECTED,
+        /** The members of a share group have released the input several times, and have not got it again. */
+        RELEASED,
         /** A correct application can have it too, so it fails only a strict test. */
         DOUBT,
         /** It is harm that did not come again. That is a doubt, which no list of what is not seen allows. */

@@ -43,6 +43,11 @@ public interface Program {
             program.start();
         }
 
+        /** Returns true if an instance has set {@code spring.kafka.producer.transaction-id-prefix}. */
+        default boolean asksBootForTransactions() {
+            return false;
+        }
+
         /** Adds what only the programs know to the report, when all have stopped. */
         default void report(Coverage coverage) {}
     }

@@ -139,6 +139,21 @@ public record Promise(
         return difference;
     }
 
+    /** Returns the numbers that have more outputs than expected, if it allows repeats. */
+    public Set<Long> allowedRepeats(List<Output> visible) {
+        if (!allowsRepeats || isAggregation()) {
+            return Set.of();
+        }
+        Promise strict = new Promise(outputs, times, false, isOrdered, finalValues);
+        return byNumber(visible).entrySet().stream()
+                .filter(one -> one.getKey() >= 0
+                        && !strict.compare(one.getKey(), one.getValue())
+                                .repeated()
+                                .isEmpty())
+                .map(Map.Entry::getKey)
+                .collect(Collectors.toSet());
+    }
+
     /** Returns the outputs that have not come for committed input. */
     public List<Expected> missing(List<Input> inputs, List<Output> visible) {
         Map<Long, List<Output>> actual = byNumber(visible);

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.numbered.recording;
 
+import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import io.tidemark.chaos.internal.engine.waiting.Fact;
 import io.tidemark.chaos.internal.engine.waiting.RecoveryDecision;
@@ -80,7 +81,14 @@ public interface ApplicationUnderTest {
     List<WorkCycle> cycles();
 
     default boolean readsUncommitted() {
-        return cycles().stream().anyMatch(cycle -> cycle.has(WorkCycle.Trait.READS_UNCOMMITTED));
+        return cycles().stream()
+                .anyMatch(cycle ->
+                        cycle.has(WorkCycle.Trait.READS_UNCOMMITTED) || cycle.has(WorkCycle.Trait.SHARES_UNCOMMITTED));
+    }
+
+    /** Returns how a member of a share group has given an input up, if it has. */
+    default Optional<Violation.Trait> endOf(long number) {
+        return Optional.empty();
     }
 
     /** Returns the exceptions that it has logged in this trial. */

@@ -294,6 +294,19 @@ public final class Model {
     }
 
     /** Returns how the effects of these inputs differ from those of their twins. */
+    /** Returns the inputs with more effects than their twins, in the places where the test allows repeats. */
+    public Set<Long> allowedRepeats(Snapshot now) {
+        ids.add(now.samples());
+        Set<Long> numbers = new HashSet<>();
+        for (Rule rule : rules.values()) {
+            Place place = now.places().get(rule.place().name());
+            if (place != null) {
+                rule.inputs().ifPresent(inputs -> numbers.addAll(inputs.allowedRepeats(place, now.samples())));
+            }
+        }
+        return numbers;
+    }
+
     List<Deviation> compareInputs(Snapshot now, List<Sample> samples) {
         ids.add(now.samples());
         List<Deviation> found = new ArrayList<>();

@@ -188,6 +188,23 @@ final class PerInput {
         return allowsRepeats;
     }
 
+    List<Long> allowedRepeats(Place place, List<Sample> samples) {
+        if (!allowsRepeats || isOverwritten()) {
+            return List.of();
+        }
+        Map<Long, List<Effect>> effects = byInput(place);
+        return samples.stream()
+                .filter(sample -> twinOf(sample)
+                        .filter(twin -> !twin.effects().isEmpty()
+                                && effects.getOrDefault(sample.number(), List.of()).stream()
+                                                .filter(effect -> !isShared(effect))
+                                                .count()
+                                        > twin.effects().size())
+                        .isPresent())
+                .map(Sample::number)
+                .toList();
+    }
+
     /** Returns true if later work may change an effect that is there. */
     boolean mayBeUpdated(Place place) {
         return place.kind() == Place.Kind.TABLE || reading.isCompacted();
