@@ -5,6 +5,7 @@ import io.tidemark.chaos.internal.engine.instances.LoggedExceptions;
 import io.tidemark.chaos.internal.engine.instances.SourceCalls;
 import io.tidemark.chaos.internal.engine.report.RunOutput;
 import io.tidemark.chaos.internal.engine.result.Coverage;
+import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.engine.traffic.Traffic;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import io.tidemark.chaos.internal.engine.waiting.Fact;
@@ -26,6 +27,7 @@ final class LiveApplication implements ApplicationUnderTest {
     final InstanceEnds ends;
     final SeededInput input;
     final InputFates fates;
+    private final Premises premises;
     private final Time time;
     private final RunOutput output;
     private final LoggedExceptions log;
@@ -45,6 +47,7 @@ final class LiveApplication implements ApplicationUnderTest {
         this.ends = new InstanceEnds(test, traffic, instances, output);
         this.input = input;
         this.fates = fates;
+        this.premises = new Premises(test, traffic, input);
         this.time = time;
         this.output = output;
         this.log = log;
@@ -164,7 +167,12 @@ final class LiveApplication implements ApplicationUnderTest {
 
     @Override
     public List<WorkCycle> cycles() {
-        return IntStream.range(0, instances.stages()).mapToObj(traffic::cycle).toList();
+        return IntStream.range(0, instances.stages()).mapToObj(premises::cycle).toList();
+    }
+
+    @Override
+    public Optional<Violation.Trait> endOf(long number) {
+        return premises.endOf(number);
     }
 
     @Override

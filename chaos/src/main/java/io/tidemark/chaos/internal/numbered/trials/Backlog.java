@@ -69,6 +69,10 @@ public final class Backlog {
         return checks.stream().anyMatch(property);
     }
 
+    Set<Long> allowedRepeats() {
+        return checks.stream().flatMap(check -> check.allowedRepeats().stream()).collect(Collectors.toSet());
+    }
+
     /** Returns how many inputs were not set aside at the last look. */
     long notSetAside() {
         return inputs.size()

@@ -1,11 +1,12 @@
 package io.tidemark.chaos.internal.numbered.trials;
 
-import io.tidemark.chaos.internal.engine.injection.Cure;
+import io.tidemark.chaos.internal.engine.injection.CureText;
 import io.tidemark.chaos.internal.engine.injection.StepFaults;
 import io.tidemark.chaos.internal.engine.injection.Symptoms;
 import io.tidemark.chaos.internal.engine.result.Cause;
 import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.engine.result.Violation;
+import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -39,7 +40,12 @@ public record Causes(RunState run) {
     }
 
     public Symptoms symptomsOf(Violation violation) {
-        return Symptoms.of(violation, run.application.cycles().getFirst());
+        return symptomsOf(violation, run.application.cycles().getFirst());
+    }
+
+    Symptoms symptomsOf(Violation violation, WorkCycle cycle) {
+        Symptoms seen = Symptoms.of(violation, cycle);
+        return run.application.endOf(violation.number()).map(seen::with).orElse(seen);
     }
 
     /** Returns the cause of a violation that has appeared apart from the faults of the trials. */
@@ -54,6 +60,6 @@ public record Causes(RunState run) {
     }
 
     public String cureOfAbortedInput() {
-        return run.application.readsUncommitted() ? Cure.READ_COMMITTED.text("", false) : "";
+        return CureText.ofAbortedInput(run.application.cycles());
     }
 }

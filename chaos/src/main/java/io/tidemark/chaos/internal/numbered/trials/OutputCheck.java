@@ -31,6 +31,11 @@ public interface OutputCheck extends AutoCloseable {
     /** Returns the numbers that have come out. */
     Set<Long> numbers();
 
+    /** Returns the numbers whose output has come too often, where the test allows that. */
+    default Set<Long> allowedRepeats() {
+        return Set.of();
+    }
+
     default boolean hasOutput() {
         return count(false) > 0;
     }

@@ -95,6 +95,11 @@ public abstract class PromiseCheck implements OutputCheck {
     }
 
     @Override
+    public Set<Long> allowedRepeats() {
+        return isChecked ? promise.allowedRepeats(visible) : Set.of();
+    }
+
+    @Override
     public boolean canWriteOff() {
         return !isAggregation();
     }

@@ -40,6 +40,7 @@ final class TrialRun implements TrialLoop.Run {
     private final String firstTrial;
     private final long startMs;
     private final boolean isRare;
+    private final CleanStop stop;
     private @Nullable TrialResult ended;
     private int tries;
     private long notSetAside;
@@ -57,6 +58,7 @@ final class TrialRun implements TrialLoop.Run {
         this.firstTrial = firstTrial;
         this.startMs = run.application.time().nowMs();
         this.isRare = cycle().isPeriodic(trial.step());
+        this.stop = CleanStop.before(trial, run);
     }
 
     private WorkCycle cycle() {
@@ -185,6 +187,7 @@ final class TrialRun implements TrialLoop.Run {
             return;
         }
         boolean isHarmed = isHarmed(result, seen);
+        stop.reportRepeats(seen);
         while (!isHarmed && isComplete && !run.supervisor.hasRestartedInDoubt() && injector.needsNewInput()) {
             // A peer may have done the work of an instance that is stuck. This input comes only now, because it could
             // cover a loss.
@@ -218,7 +221,7 @@ final class TrialRun implements TrialLoop.Run {
     }
 
     private Cause causeOf(Violation one, TrialResult result, Injector.Ended seen) {
-        Symptoms symptoms = Symptoms.of(one, cycle());
+        Symptoms symptoms = run.causes.symptomsOf(one, cycle());
         String cure = one.damage() == Damage.ABORTED_VISIBLE
                 ? run.causes.cureOfAbortedInput()
                 : trial.fault().cure(symptoms);

@@ -166,6 +166,11 @@ public class TwinCheck implements OutputCheck {
     }
 
     @Override
+    public Set<Long> allowedRepeats() {
+        return model().map(known -> known.allowedRepeats(subject.last())).orElse(Set.of());
+    }
+
+    @Override
     public boolean isLearning() {
         return recorder.model().isEmpty() && !hasGivenUp;
     }
