@@ -5,7 +5,6 @@ import io.tidemark.internal.nodes.account.Account;
 import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.internal.nodes.account.Delivery;
 import io.tidemark.internal.nodes.account.Milestone;
-import io.tidemark.internal.nodes.account.ShareStep;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.internal.support.names.FixtureClients;
@@ -122,15 +121,9 @@ final class OutputCauses {
                         .anyMatch(write -> write.covers(0) && moment.isBefore(write.when()));
     }
 
-    /** {@link ShareCauses} says more about a record that a share group has rejected, or has not finished. */
+    /** {@link ShareCauses} says more about a record that a share group has not finished. */
     private boolean isUnfinishedShare(Delivery input) {
-        return failure.shares.containsKey(input.groupId())
-                && (!facts.isSettled(input.partition(), input.fromOffset())
-                        || facts.shareSteps()
-                                .anyMatch(step -> step.type() == ShareStep.Type.REJECTED
-                                        && step.groupId().equals(input.groupId())
-                                        && step.partition().equals(input.partition())
-                                        && step.covers(input.fromOffset())));
+        return failure.shares.containsKey(input.groupId()) && !facts.isSettled(input.partition(), input.fromOffset());
     }
 
     private long countOf(String topic) {

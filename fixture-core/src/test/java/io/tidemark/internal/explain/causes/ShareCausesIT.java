@@ -73,9 +73,6 @@ class ShareCausesIT {
 
         assertThat(firstFinding())
                 .startsWith("Share group workers has given up book at offset 0 of orders-0: [worker] has rejected it");
-        assertThat(findings(catchThrowable(
-                        () -> assertThat(scene.cluster().topic("bills")).hasValues("book"))))
-                .doesNotContain("send()");
     }
 
     @Test
