@@ -293,7 +293,6 @@ public final class Model {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns how the effects of these inputs differ from those of their twins. */
     /** Returns the inputs with more effects than their twins, in the places where the test allows repeats. */
     public Set<Long> allowedRepeats(Snapshot now) {
         ids.add(now.samples());
@@ -307,6 +306,7 @@ public final class Model {
         return numbers;
     }
 
+    /** Returns how the effects of these inputs differ from those of their twins. */
     List<Deviation> compareInputs(Snapshot now, List<Sample> samples) {
         ids.add(now.samples());
         List<Deviation> found = new ArrayList<>();
