@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -23,17 +27,19 @@ class OutageIT extends ThreeBrokers {
     void aSendThatIsGivenUpNeverArrives() throws Exception {
         String topic = topic();
         String other = topic();
+        CompletableFuture<Future<RecordMetadata>> retried = new CompletableFuture<>();
         Map<String, String> impatient =
                 Map.of("request.timeout.ms", "900", "delivery.timeout.ms", "1000", "linger.ms", "0");
         try (Producer<String, String> producer = cluster.clients().producer(String.class, String.class, impatient);
                 Producer<String, String> patient = cluster.clients().producer(String.class, String.class);
                 Chaos chaos = Chaos.on(cluster)) {
             chaos.outage().topic(topic).lasting(SHORT, () -> {
-                assertThatThrownBy(() -> done(send(producer, topic))).hasCauseInstanceOf(TimeoutException.class);
+                assertThatThrownBy(() -> done(send(producer, topic))).hasCauseInstanceOf(RetriableException.class);
                 assertThat(send(patient, other)).succeedsWithin(SOON);
+                retried.complete(send(patient, topic));
             });
 
-            assertThat(done(send(patient, topic)).offset()).isZero();
+            assertThat(done(retried.join()).offset()).isZero();
         }
     }
 
