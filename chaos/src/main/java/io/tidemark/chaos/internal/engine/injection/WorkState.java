@@ -123,7 +123,7 @@ abstract sealed class WorkState {
         }
     }
 
-    /** Each request of the step fails, when the one before it has had its effect on the group. */
+    /** The requests of the step fail one by one, so that the group moves on between two attempts. */
     private static final class Failing extends WorkState {
         /** One less than the attempts of Spring's default error handler. */
         private static final int MOST_FAILURES = 9;
@@ -131,7 +131,7 @@ abstract sealed class WorkState {
         /** A share group drops a record after five deliveries by default, and each event may cause one. */
         private static final int MOST_FAILURES_IN_SHARE_GROUP = 2;
 
-        /** A consumer that is polled once between two attempts has fetched records after these. */
+        /** A consumer that is polled once after each failure has fetched records again after these. */
         private static final int ATTEMPTS_AFTER_EVENT = 4;
 
         private final AtomicInteger failuresLeft;
@@ -176,18 +176,34 @@ abstract sealed class WorkState {
         void keepUntil(BooleanSupplier isOver) {
             awaitNews(isOver);
             int attemptsLeft = ATTEMPTS_AFTER_EVENT;
-            while (attemptsLeft > 0 && await(timeToStep(), () -> member.work.isHolding() || failuresLeft.get() <= 0)) {
-                if (!member.work.isHolding()) {
-                    break;
-                }
+            while (attemptsLeft > 0 && failuresLeft.get() > 0 && awaitAttempt()) {
                 await(HEARTBEAT, () -> !member.group().isJoining());
                 injector.waits.pause(ROUND_TRIP);
                 attemptsLeft -= isOver.getAsBoolean() ? 1 : 0;
-                if (attemptsLeft > 0) {
-                    member.work.pass();
+                if (attemptsLeft == 0 || failuresLeft.get() == 1) {
+                    failAfterASuccess();
+                    break;
                 }
+                member.work.pass();
             }
             await(Timing.REBALANCE, isOver);
+        }
+
+        private boolean awaitAttempt() {
+            return await(timeToStep(), member.work::isHolding);
+        }
+
+        /** An error handler treats a batch of which a part is done in another way, for example with a commit of that part. */
+        private void failAfterASuccess() {
+            AtomicInteger requests = new AtomicInteger();
+            member.work.close((exchange, steps) -> {
+                if (steps.contains(step) && requests.incrementAndGet() == 2) {
+                    fail(exchange, steps);
+                }
+                return false;
+            });
+            member.work.pass();
+            await(timeToStep(), () -> requests.get() > 2 || injector.workload.isAllOut());
         }
     }
 
