@@ -46,7 +46,7 @@ final class InstanceEnds implements AutoCloseable {
     /** By the gateway of the instance, which is new at each start. */
     private final Map<Object, End> ends = new LinkedHashMap<>();
 
-    /** The gateway of the instance that meets only joins and leaves in this trial. */
+    /** The gateway of the instance that meets only rebalances in this trial. */
     private volatile Optional<Object> survivor = Optional.empty();
 
     private long scriptNanos = NEVER;
@@ -148,7 +148,7 @@ final class InstanceEnds implements AutoCloseable {
         survivor = Optional.empty();
     }
 
-    /** Says that an instance meets only joins and leaves of other members in this trial, so that its end is a question. Thread-safe. */
+    /** Says that an instance meets only rebalances in this trial, so that its end is a question. Thread-safe. */
     void expectSurvival(Object gateway) {
         survivor = Optional.of(gateway);
     }
@@ -349,7 +349,7 @@ final class InstanceEnds implements AutoCloseable {
                 coverage.ask(new Question(
                         "an end of the application at a rebalance",
                         "Instance " + end.instance() + " has ended" + end.when()
-                                + ", although other members only joined and left. Each deployment can end it in this way. "
+                                + ", although its group only rebalanced. Each deployment can end it in this way. "
                                 + (end.error().isEmpty() ? "No error was seen" : "Its error was [" + end.error() + "]"),
                         "Is it acceptable that a rebalance ends an instance, and does something restart it?"));
             } else {

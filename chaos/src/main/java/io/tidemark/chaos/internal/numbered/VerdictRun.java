@@ -264,6 +264,9 @@ public final class VerdictRun implements AutoCloseable {
         progress.doing("stopping the application and reading its output");
         ends.finish(waits);
         ends.report(run.coverage);
+        if (run.isBroken()) {
+            instances.expectFailures();
+        }
         instances.stopAll();
         instances.abandonTransactions();
         gateways.requireAlive();

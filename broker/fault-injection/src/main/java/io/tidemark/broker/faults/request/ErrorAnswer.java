@@ -1,5 +1,6 @@
 package io.tidemark.broker.faults.request;
 
+import io.tidemark.broker.protocol.BufferRecords;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.faults.request.MessageFields.Field;
 import io.tidemark.broker.protocol.ApiKey;
@@ -116,6 +117,9 @@ public final class ErrorAnswer {
                 }
             } else if (field.name().endsWith("rrorMessage")) {
                 setIfVersionHasIt(field, struct, null);
+            } else if (field.name().equals("records") && !field.isList()) {
+                // As in Kafka, because older consumers fail at null.
+                setIfVersionHasIt(field, struct, BufferRecords.EMPTY);
             } else if (field.isList()) {
                 if (isFailing(field.elementType())) {
                     fillList(field, struct, asked);

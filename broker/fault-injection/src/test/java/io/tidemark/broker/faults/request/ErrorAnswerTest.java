@@ -1,5 +1,6 @@
 package io.tidemark.broker.faults.request;
 
+import io.tidemark.broker.protocol.BufferRecords;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.protocol.ApiKey;
@@ -41,6 +42,15 @@ class ErrorAnswerTest {
                         clientsFindTheErrorIn(apiKey, (short) version);
                     }
                 }));
+    }
+
+    @Test
+    void aFailedPartitionOfAFetchHasEmptyRecords() {
+        short version = 12;
+        FetchResponse answer = (FetchResponse) ErrorAnswer.to(ApiKey.FETCH, version, FilledRequest.of(ApiKey.FETCH, version), ERROR)
+                .orElseThrow();
+
+        assertThat(answer.responses().getFirst().partitions().getFirst().records()).isEqualTo(BufferRecords.EMPTY);
     }
 
     private static void clientsFindTheErrorIn(ApiKey apiKey, short version) {

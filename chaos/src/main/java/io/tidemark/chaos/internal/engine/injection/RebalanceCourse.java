@@ -106,8 +106,8 @@ final class RebalanceCourse implements Course {
             injector.workload.sendMore();
             // The next event overtakes a late request. The member may wait for its answer, and do no work.
             if (!isLate && (!work.reach() || work.hasEnded())) {
-                throw new CannotInject("instance " + hit.instance() + (work.hasEnded() ? " ended" : " did not come to")
-                        + (work.hasEnded() ? "" : (sequence.work() == Work.FAILING ? " retry " : " ") + hit.request())
+                String missed = sequence.work() == Work.FAILING ? " did not retry " : " did not come to ";
+                throw new CannotInject("instance " + hit.instance() + (work.hasEnded() ? " ended" : missed + hit.request())
                         + " before " + event.noun
                         + (played.isEmpty() ? "" : ", after " + String.join(" and ", played)));
             }

@@ -111,9 +111,9 @@ record RebalanceSequence(Work work, List<Event> events) {
         return events.stream().filter(Event::isOfPeer).findFirst().orElse(Event.LEAVE) == Event.JOIN;
     }
 
-    /** Returns true if all of its events are in each deployment. */
-    boolean hasOnlyJoinsAndLeaves() {
-        return work != Work.FAILING && events.stream().allMatch(Event::isOfPeer);
+    /** Returns true if nothing fails in it, and the member sees only what other members cause when they join and leave. */
+    boolean isOfDeployment() {
+        return work != Work.FAILING && events.stream().allMatch(event -> event.isOfPeer() || event == Event.IDLE_REBALANCE || event == Event.LATE_REQUEST);
     }
 
     /** Returns true if it is another sequence without some of its events. */

@@ -86,7 +86,7 @@ final class Rebalances {
                         Stream.of(Trait.REBALANCES, Trait.SEQUENCE),
                         Stream.concat(
                                 Stream.of(Trait.REFUSES).filter(_ -> sequence.work() == Work.FAILING),
-                                Stream.of(Trait.OF_DEPLOYMENT).filter(_ -> sequence.hasOnlyJoinsAndLeaves())))
+                                Stream.of(Trait.OF_DEPLOYMENT).filter(_ -> sequence.isOfDeployment())))
                 .toArray(Trait[]::new);
         return new StepFault(
                         ClientFault.REBALANCE,

@@ -58,7 +58,7 @@ public final class StepFault {
         OF_INPUT,
         /** It has several parts, and the first ones may have done harm when a later one cannot be injected. */
         SEQUENCE,
-        /** It has only joins and leaves of other members, as each deployment has. */
+        /** It has only rebalances, as each deployment has, and no error or eviction. */
         OF_DEPLOYMENT
     }
 

@@ -379,12 +379,17 @@ public final class Instances implements AutoCloseable {
         started.finishKill(started.pipeline()::kill, patience(), () -> {});
     }
 
-    /** Runs a fault, of which the running instances may die. Its victim is not taken for dead while its traffic is held. */
-    public <T> T disturb(int victim, Supplier<T> fault) {
+    /** Accepts that the running instances die, and that they throw their last error when they are stopped. */
+    public void expectFailures() {
         for (StartedInstance started : running()) {
             slot(started.instance()).isDisturbed = true;
             started.pipeline().expectCrashes();
         }
+    }
+
+    /** Runs a fault, of which the running instances may die. Its victim is not taken for dead while its traffic is held. */
+    public <T> T disturb(int victim, Supplier<T> fault) {
+        expectFailures();
         target = victim;
         try {
             return fault.get();

@@ -19,7 +19,7 @@ public final class StuckProducers {
     private final Map<Gateway, Map<String, Repeats>> byClient = new WeakHashMap<>();
     private int count;
 
-    private record Repeats(Map<String, Long> offsets, int times) {}
+    private record Repeats(Map<String, Long> offsets, int times, boolean isAccepted) {}
 
     synchronized void on(Exchange exchange) {
         Map<String, Repeats> clients = byClient.computeIfAbsent(exchange.gateway(), none -> new HashMap<>());
@@ -27,14 +27,17 @@ public final class StuckProducers {
             if (exchange.answer() instanceof TxnOffsetCommitResponse answer
                     && Offsets.errorIn(answer).isPresent()) {
                 clients.remove(exchange.clientId());
+            } else if (exchange.answer() instanceof TxnOffsetCommitResponse) {
+                clients.computeIfPresent(exchange.clientId(), (_, sent) -> new Repeats(sent.offsets(), sent.times(), true));
             }
         } else if (exchange.request() instanceof EndTxnRequest) {
             clients.remove(exchange.clientId());
         } else if (exchange.request() instanceof TxnOffsetCommitRequest) {
             Map<String, Long> offsets = Offsets.committedBy(exchange);
             Repeats before = clients.get(exchange.clientId());
-            int times = before != null && before.offsets().equals(offsets) ? before.times() + 1 : 1;
-            clients.put(exchange.clientId(), new Repeats(offsets, times));
+            // A request that a fault has refused has no answer here.
+            int times = before != null && before.isAccepted() && before.offsets().equals(offsets) ? before.times() + 1 : 1;
+            clients.put(exchange.clientId(), new Repeats(offsets, times, false));
             count += times == REPEATS_OF_A_LOOP ? 1 : 0;
         }
     }
