@@ -44,6 +44,7 @@ final class Parts {
             entry("schedule", Part.FAULTS),
             entry("history", Part.FAULTS),
             entry("internal.strikes", Part.FAULTS),
+            entry("internal.members", Part.FAULTS),
             entry("internal.proxy", Part.PROXY),
             entry("internal.engine", Part.ENGINE),
             entry("internal.stores", Part.STORES),

@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.members;
 
-import io.tidemark.broker.faults.control.BrokerCommand.CallApi;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.types.InternalTopics;
 import io.tidemark.internal.nodes.node.ClusterNodes;
@@ -22,7 +21,7 @@ record Coordinator(ClusterNodes nodes, String groupId) {
         }
         Node broker = nodes.broker(id);
         int outages = broker.outages();
-        CompletableFuture<ApiMessage> response = broker.current().send(new CallApi(request));
+        CompletableFuture<ApiMessage> response = broker.send(request);
         Wait.upTo(nodes.timeoutMs(), "the coordinator of group " + groupId)
                 .untilDone(response, () -> isGivenUp.getAsBoolean() || broker.outages() != outages);
         return response.state() == CompletableFuture.State.SUCCESS

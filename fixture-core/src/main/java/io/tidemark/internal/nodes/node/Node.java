@@ -256,7 +256,12 @@ public final class Node {
      * @param task what the request does, for the message of an error, for example {@code create topics}
      */
     public <R extends ApiMessage> R call(ApiMessage request, Class<R> type, String task) {
-        return type.cast(Outcome.await(current.send(new CallApi(request)), timeout.toMillis(), task, control.halts()));
+        return type.cast(Outcome.await(send(request), timeout.toMillis(), task, control.halts()));
+    }
+
+    /** Sends a request like {@link #call}, and does not wait for the answer. */
+    public CompletableFuture<ApiMessage> send(ApiMessage request) {
+        return current.send(new CallApi(request));
     }
 
     /** Like {@link #call}, but returns nothing if the node is down, or ends before it answers. */
