@@ -1,0 +1,40 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.tidemark.gallery</groupId>
+    <artifactId>reported</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>camel-23994</artifactId>
+  <url>https://github.com/apache/camel/pull/24688</url>
+  <description>A batching consumer commits its position, also past records that wait for the next batch, so a crash loses them.</description>
+
+  <properties>
+    <!-- These two are old on purpose: a release with the bug, and one with its mend. -->
+    <bug.version>4.18.0</bug.version>
+    <mended.version>4.22.0</mended.version>
+    <latest.version>4.24.0</latest.version>
+    <half>unseen</half>
+    <found>false</found>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-kafka</artifactId>
+      <version>${library.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-core-engine</artifactId>
+      <version>${library.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-core-languages</artifactId>
+      <version>${library.version}</version>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,30 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.tidemark.gallery</groupId>
+    <artifactId>reported</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+  </parent>
+
+  <artifactId>spring-kafka-4687</artifactId>
+  <url>https://github.com/spring-projects/spring-kafka/issues/4687</url>
+  <description>With asyncAcks, acknowledgments from before a rebalance are mixed with those of the redelivery, and the consumer stays paused.</description>
+
+  <properties>
+    <!-- These two are old on purpose: a release with the bug, and one with its mend. -->
+    <bug.version>4.1.1</bug.version>
+    <mended.version>4.1.2</mended.version>
+    <latest.version>4.2.1</latest.version>
+    <half>unseen</half>
+    <found>false</found>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.springframework.kafka</groupId>
+      <artifactId>spring-kafka</artifactId>
+      <version>${library.version}</version>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,11 @@
+package io.tidemark.gallery.reported;
+
+import io.tidemark.Cluster;
+import org.junit.jupiter.api.Test;
+
+class PooledListenerTest extends PlainVerdict {
+    @Test
+    void verdict(Cluster cluster) throws Exception {
+        judge(forwarding(cluster, PooledListener::new).inAnyOrder());
+    }
+}
