@@ -27,6 +27,7 @@ final class PolledSource implements AutoCloseable {
         var config = Clients.consumer(servers);
         config.put("max.poll.records", 1);
         source = new KafkaMessageSource<>(new DefaultKafkaConsumerFactory<>(config), properties);
+        source.setRawMessageHeader(true);
         source.start();
         poller.scheduleWithFixedDelay(this::poll, 0, 10, TimeUnit.MILLISECONDS);
     }
