@@ -17,11 +17,14 @@ final class BreakingRoute implements AutoCloseable {
                 + "&autoOffsetReset=earliest&isolationLevel=read_committed&heartbeatIntervalMs=200&pollTimeoutMs=200"
                 + "&autoCommitEnable=false&allowManualCommit=true&breakOnFirstError=true";
         try {
-            RouteBuilder.addRoutes(camel, routes -> routes.from(input).process(exchange -> {
-                Message order = exchange.getMessage();
-                work.forward(recordOf(order));
-                order.getHeader(KafkaConstants.MANUAL_COMMIT, KafkaManualCommit.class).commit();
-            }));
+            RouteBuilder.addRoutes(
+                    camel,
+                    routes -> routes.from(input).process(exchange -> {
+                        Message order = exchange.getMessage();
+                        work.forward(recordOf(order));
+                        order.getHeader(KafkaConstants.MANUAL_COMMIT, KafkaManualCommit.class)
+                                .commit();
+                    }));
         } catch (Exception e) {
             throw new IllegalStateException("Cannot add the route", e);
         }
@@ -29,12 +32,9 @@ final class BreakingRoute implements AutoCloseable {
     }
 
     private static ConsumerRecord<String, String> recordOf(Message order) {
-        return new ConsumerRecord<>(
-                Clients.INPUT,
-                order.getHeader(KafkaConstants.PARTITION, Integer.class),
-                order.getHeader(KafkaConstants.OFFSET, Long.class),
-                order.getHeader(KafkaConstants.KEY, String.class),
-                order.getBody(String.class));
+        // Later releases have renamed the header, and the compiler would inline the constant of one release.
+        String key = order.getHeader("CamelKafkaKey", order.getHeader("kafka.KEY"), String.class);
+        return new ConsumerRecord<>(Clients.INPUT, 0, 0, key, order.getBody(String.class));
     }
 
     @Override

@@ -5,7 +5,6 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.Message;
 import org.apache.camel.builder.RouteBuilder;
-import org.apache.camel.component.kafka.KafkaConstants;
 import org.apache.camel.impl.DefaultCamelContext;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
@@ -18,11 +17,13 @@ final class BatchingRoute implements AutoCloseable {
                 + "&autoOffsetReset=earliest&isolationLevel=read_committed&heartbeatIntervalMs=200&pollTimeoutMs=200"
                 + "&batching=true&maxPollRecords=10";
         try {
-            RouteBuilder.addRoutes(camel, routes -> routes.from(input).process(batch -> {
-                for (Object order : batch.getMessage().getBody(List.class)) {
-                    work.forwardUntilDone(recordOf(((Exchange) order).getMessage()));
-                }
-            }));
+            RouteBuilder.addRoutes(
+                    camel,
+                    routes -> routes.from(input).process(batch -> {
+                        for (Object order : batch.getMessage().getBody(List.class)) {
+                            work.forwardUntilDone(recordOf(((Exchange) order).getMessage()));
+                        }
+                    }));
         } catch (Exception e) {
             throw new IllegalStateException("Cannot add the route", e);
         }
@@ -30,12 +31,9 @@ final class BatchingRoute implements AutoCloseable {
     }
 
     private static ConsumerRecord<String, String> recordOf(Message order) {
-        return new ConsumerRecord<>(
-                Clients.INPUT,
-                order.getHeader(KafkaConstants.PARTITION, Integer.class),
-                order.getHeader(KafkaConstants.OFFSET, Long.class),
-                order.getHeader(KafkaConstants.KEY, String.class),
-                order.getBody(String.class));
+        // Later releases have renamed the header, and the compiler would inline the constant of one release.
+        String key = order.getHeader("CamelKafkaKey", order.getHeader("kafka.KEY"), String.class);
+        return new ConsumerRecord<>(Clients.INPUT, 0, 0, key, order.getBody(String.class));
     }
 
     @Override

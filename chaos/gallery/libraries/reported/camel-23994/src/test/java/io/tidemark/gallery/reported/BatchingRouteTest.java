@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 class BatchingRouteTest extends PlainVerdict {
     @Test
     void verdict(Cluster cluster) throws Exception {
-        judge(forwarding(cluster, BatchingRoute::new));
+        judge(copying(cluster, instance -> new WaitingConsumer(instance, BatchingRoute::new))
+                .atLeastOnce());
     }
 }

@@ -57,13 +57,22 @@ final class CopyingJob implements AutoCloseable {
                         .build())
                 .build();
         var environment = new StreamExecutionEnvironment(settings);
-        environment.fromSource(input, WatermarkStrategy.noWatermarks(), "input").uid("input").sinkTo(output).uid("output");
+        environment
+                .fromSource(input, WatermarkStrategy.noWatermarks(), "input")
+                .uid("input")
+                .sinkTo(output)
+                .uid("output");
         return environment.getStreamGraph().getJobGraph();
     }
 
     private static Configuration settings(Path checkpoints) throws IOException {
         var settings = new Configuration();
-        List.of("rest.address", "rest.bind-address", "jobmanager.bind-host", "taskmanager.bind-host", "taskmanager.host")
+        List.of(
+                        "rest.address",
+                        "rest.bind-address",
+                        "jobmanager.bind-host",
+                        "taskmanager.bind-host",
+                        "taskmanager.host")
                 .forEach(name -> settings.setString(name, LOOPBACK));
         settings.setString("parallelism.default", "1");
         // The closure cleaner reads private fields of the JDK, which Java 25 refuses.
@@ -76,7 +85,9 @@ final class CopyingJob implements AutoCloseable {
         settings.setString("execution.checkpointing.interval", "300 ms");
         settings.setString("execution.checkpointing.externalized-checkpoint-retention", "RETAIN_ON_CANCELLATION");
         settings.setString("state.checkpoints.dir", checkpoints.toUri().toString());
-        lastCheckpoint(checkpoints).ifPresent(last -> settings.setString("execution.savepoint.path", last.toUri().toString()));
+        lastCheckpoint(checkpoints)
+                .ifPresent(last -> settings.setString(
+                        "execution.savepoint.path", last.toUri().toString()));
         return settings;
     }
 

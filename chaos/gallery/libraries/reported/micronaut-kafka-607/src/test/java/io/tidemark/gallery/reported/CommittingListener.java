@@ -15,7 +15,10 @@ final class CommittingListener implements AutoCloseable {
         var properties = new HashMap<String, Object>();
         properties.put("kafka.bootstrap.servers", servers);
         Clients.consumer(servers).forEach((name, value) -> properties.put("kafka.consumers.default." + name, value));
-        context = ApplicationContext.builder(properties).deduceEnvironment(false).singletons(work).start();
+        context = ApplicationContext.builder(properties)
+                .deduceEnvironment(false)
+                .singletons(work)
+                .start();
     }
 
     @Override

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 class CommittingListenerTest extends PlainVerdict {
     @Test
     void verdict(Cluster cluster) throws Exception {
-        judge(forwarding(cluster, CommittingListener::new));
+        judge(copying(cluster, instance -> new WaitingConsumer(instance, CommittingListener::new))
+                .atLeastOnce());
     }
 }

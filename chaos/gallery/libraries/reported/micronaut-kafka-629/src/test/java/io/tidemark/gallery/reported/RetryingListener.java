@@ -17,7 +17,10 @@ final class RetryingListener implements AutoCloseable {
         var properties = new HashMap<String, Object>();
         properties.put("kafka.bootstrap.servers", servers);
         Clients.consumer(servers).forEach((name, value) -> properties.put("kafka.consumers.default." + name, value));
-        context = ApplicationContext.builder(properties).deduceEnvironment(false).singletons(work).start();
+        context = ApplicationContext.builder(properties)
+                .deduceEnvironment(false)
+                .singletons(work)
+                .start();
     }
 
     @Override
@@ -25,7 +28,14 @@ final class RetryingListener implements AutoCloseable {
         context.close();
     }
 
-    @KafkaListener(groupId = Clients.GROUP, offsetStrategy = OffsetStrategy.SYNC, errorStrategy = @ErrorStrategy(value = ErrorStrategyValue.RETRY_ON_ERROR, retryDelay = "200ms", retryCount = Integer.MAX_VALUE))
+    @KafkaListener(
+            groupId = Clients.GROUP,
+            offsetStrategy = OffsetStrategy.SYNC,
+            errorStrategy =
+                    @ErrorStrategy(
+                            value = ErrorStrategyValue.RETRY_ON_ERROR,
+                            retryDelay = "200ms",
+                            retryCount = Integer.MAX_VALUE))
     static class Orders {
         private final Forwarder work;
 

@@ -25,12 +25,16 @@ final class TransactionalProcessor implements AutoCloseable {
         Thread thread = Thread.currentThread();
         ClassLoader shared = thread.getContextClassLoader();
         ClassLoader own = new ClassLoader(shared) {};
-        var config = new SmallRyeConfigBuilder().withDefaultValues(channels(servers, number)).build();
+        var config = new SmallRyeConfigBuilder()
+                .withDefaultValues(channels(servers, number))
+                .build();
         ConfigProviderResolver.instance().registerConfig(config, own);
         thread.setContextClassLoader(own);
         try {
-            container = SeContainerInitializer.newInstance().addBeanClasses(Orders.class).initialize();
-            orders = container.select(Orders.class).get().itself();
+            container = SeContainerInitializer.newInstance()
+                    .addBeanClasses(Orders.class)
+                    .initialize();
+            orders = container.select(Orders.class).get();
         } finally {
             thread.setContextClassLoader(shared);
         }
@@ -42,18 +46,21 @@ final class TransactionalProcessor implements AutoCloseable {
         input.put("client.id", "orders-" + number);
         Map<String, Object> output = Clients.producer(servers);
         output.putAll(Map.of("topic", Clients.OUTPUT, "transactional.id", Clients.GROUP + "-" + number));
+        // By default the channel repeats a failed send for two minutes, although its transaction is lost.
+        output.put("retries", 1);
         output.put("client.id", "copies-" + number);
         var properties = new HashMap<String, String>();
-        Map.of("mp.messaging.incoming.orders.", input, "mp.messaging.outgoing.copies.", output).forEach((prefix, channel) -> {
-            channel.putAll(Map.of("connector", "smallrye-kafka", "tracing-enabled", false));
-            channel.forEach((name, value) -> properties.put(prefix + name, value.toString()));
-        });
+        Map.of("mp.messaging.incoming.orders.", input, "mp.messaging.outgoing.copies.", output)
+                .forEach((prefix, channel) -> {
+                    channel.putAll(Map.of("connector", "smallrye-kafka", "tracing-enabled", false));
+                    channel.forEach((name, value) -> properties.put(prefix + name, value.toString()));
+                });
         return properties;
     }
 
     /** Returns what a liveness check would report. */
     boolean hasFailed() {
-        return orders.hasFailed;
+        return container.isRunning() && orders.hasFailed();
     }
 
     @Override
@@ -86,8 +93,8 @@ final class TransactionalProcessor implements AutoCloseable {
                     });
         }
 
-        Orders itself() {
-            return this;
+        public boolean hasFailed() {
+            return hasFailed;
         }
     }
 }
