@@ -15,7 +15,7 @@
     <!-- These two are old on purpose: a release with the bug, and one with its mend. -->
     <bug.version>4.1.0</bug.version>
     <mended.version>4.3.0</mended.version>
-    <latest.version>4.24.0</latest.version>
+    <latest.version>4.22.3</latest.version>
     <half>unseen</half>
     <found>false</found>
   </properties>

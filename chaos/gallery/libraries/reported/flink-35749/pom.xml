@@ -9,7 +9,7 @@
 
   <artifactId>flink-35749</artifactId>
   <url>https://github.com/apache/flink-connector-kafka/pull/107</url>
-  <description>KafkaSink swallows the failure of a send, as after an outage of the brokers, and the next checkpoint passes that record.</description>
+  <description>KafkaSink swallows the failure of a send between two checkpoints, and the next checkpoint passes that record.</description>
 
   <properties>
     <!-- These two are old on purpose: a release with the bug, and one with its mend. -->

@@ -15,7 +15,7 @@
     <!-- These two are old on purpose: a release with the bug, and one with its mend. -->
     <bug.version>4.23.0</bug.version>
     <mended.version>4.24.0</mended.version>
-    <latest.version>5.0.0</latest.version>
+    <latest.version></latest.version>
     <kafka.clients.version>3.7.1</kafka.clients.version>
     <half>unseen</half>
     <found>false</found>
