@@ -78,7 +78,7 @@ class RunSettingsIT {
                         "tidemark.replay.patience.seconds",
                         "tidemark.replay.prune",
                         "tidemark.verdict.all.rebalances",
-"tidemark.verdict.fail.fast");
+                        "tidemark.verdict.fail.fast");
     }
 
     @Test

@@ -40,7 +40,8 @@ class VerdictOnClientClockIT {
         assertThat(verdict(cluster, Map.of("delivery.timeout.ms", Integer.MAX_VALUE))
                         .assertHolds()
                         .report())
-                .contains("send to bills, and was still retrying after three minutes", "offset commit until it gave up");
+                .contains(
+                        "send to bills, and was still retrying after three minutes", "offset commit until it gave up");
     }
 
     private static ExactlyOnceVerdict verdict(Cluster cluster, Map<String, Object> timeouts) throws Exception {
@@ -51,14 +52,16 @@ class VerdictOnClientClockIT {
                 .atLeastOnce()
                 .only(ClientFault.BROKER_OUTAGE)
                 .stopAtFirstFinding()
-                .pipeline(1, instance -> Pipeline.of(() -> {
-                    AtomicBoolean isOver = new AtomicBoolean();
-                    Thread relay = Thread.ofPlatform().start(() -> relay(instance, timeouts, isOver));
-                    return () -> {
-                        isOver.set(true);
-                        relay.join();
-                    };
-                }))
+                .pipeline(
+                        1,
+                        instance -> Pipeline.of(() -> {
+                            AtomicBoolean isOver = new AtomicBoolean();
+                            Thread relay = Thread.ofPlatform().start(() -> relay(instance, timeouts, isOver));
+                            return () -> {
+                                isOver.set(true);
+                                relay.join();
+                            };
+                        }))
                 .verdict();
     }
 

@@ -60,8 +60,8 @@ class VerdictsIT {
     private static Stream<ClientFault> faultsOf(Pair pair) {
         return IS_SHORT
                 ? Stream.of(ClientFault.values())
-// BrokerOutageIT in chaos has the mistake for an outage.
-.filter(fault -> fault != ClientFault.BROKER_OUTAGE && Pair.firstFor(fault) == pair)
+                        // BrokerOutageIT in chaos has the mistake for an outage.
+                        .filter(fault -> fault != ClientFault.BROKER_OUTAGE && Pair.firstFor(fault) == pair)
                 : Stream.of(pair.fault);
     }
 

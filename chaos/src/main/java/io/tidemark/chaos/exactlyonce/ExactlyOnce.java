@@ -1,6 +1,5 @@
 package io.tidemark.chaos.exactlyonce;
 
-import java.util.EnumSet;
 import io.tidemark.Cluster;
 import io.tidemark.TestMistakes;
 import io.tidemark.broker.types.ApiStatus;
@@ -31,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -975,7 +975,8 @@ public final class ExactlyOnce {
                         : inputRecords,
                 preparation,
                 source,
-                new FaultSelection(Set.copyOf(faults), kills, firstTrial, lastTrial, stopsAtFinding, Set.copyOf(leftOut)),
+                new FaultSelection(
+                        Set.copyOf(faults), kills, firstTrial, lastTrial, stopsAtFinding, Set.copyOf(leftOut)),
                 new Instances.Setup(seed, patience, hasSink, source != null, allowsCrashes),
                 List.copyOf(stages),
                 new Policy(allowed));

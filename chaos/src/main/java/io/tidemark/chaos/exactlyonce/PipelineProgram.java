@@ -1,8 +1,5 @@
 package io.tidemark.chaos.exactlyonce;
 
-import io.tidemark.chaos.internal.proxy.ClientTimeouts;
-import java.util.function.Supplier;
-import java.util.List;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterInternals;
 import io.tidemark.chaos.internal.engine.instances.Bypasses;
@@ -13,12 +10,15 @@ import io.tidemark.chaos.internal.engine.run.DatabaseLogins;
 import io.tidemark.chaos.internal.engine.run.Program;
 import io.tidemark.chaos.internal.engine.run.RunScope;
 import io.tidemark.chaos.internal.proxy.BackOffClock;
+import io.tidemark.chaos.internal.proxy.ClientTimeouts;
 import io.tidemark.chaos.internal.proxy.Gateway;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link Pipeline} as the judge runs it. */
@@ -67,8 +67,8 @@ record PipelineProgram(Pipeline pipeline, Optional<WatchedInstance> watched) imp
 
         @Override
         public void onClients(Supplier<List<ClientTimeouts.Timeout>> timeouts) {
- gateway.all().timeouts().set(gateway.instance(), timeouts);
- }
+            gateway.all().timeouts().set(gateway.instance(), timeouts);
+        }
 
         @Override
         public boolean isOfCluster(int port) {

@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(300)
 class BrokerOutageIT {
-    private static final Map<String, String> SHORT = Map.of("delivery.timeout.ms", "1000", "request.timeout.ms", "1000");
+    private static final Map<String, String> SHORT =
+            Map.of("delivery.timeout.ms", "1000", "request.timeout.ms", "1000");
 
     @Test
     void findsASendWhoseTimeoutIsIgnored() throws Exception {
@@ -50,7 +51,9 @@ class BrokerOutageIT {
                     .group("billing")
                     .atLeastOnce()
                     .only(ClientFault.BROKER_OUTAGE)
-                    .pipeline(1, instance -> new Application(instance, started -> relay(started, timeouts, ignoresTimeout)))
+                    .pipeline(
+                            1,
+                            instance -> new Application(instance, started -> relay(started, timeouts, ignoresTimeout)))
                     .verdict();
         }
     }

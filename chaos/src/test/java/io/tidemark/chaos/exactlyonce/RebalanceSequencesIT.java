@@ -101,7 +101,8 @@ class RebalanceSequencesIT {
                 test -> test.only(ClientFault.REBALANCE).without(ClientFault.FAILED_SEND));
 
         assertThat(verdict.report().replaceAll("\\s+", " "))
-                .contains("1. A record to bills is lost if another member joins, and then another member leaves while its send to bills is under way.");
+                .contains(
+                        "1. A record to bills is lost if another member joins, and then another member leaves while its send to bills is under way.");
     }
 
     @Test
@@ -137,7 +138,7 @@ class RebalanceSequencesIT {
                     .group("billing")
                     .atLeastOnce()
                     .inAnyOrder()
-.patience(Duration.ofSeconds(mistake == Mistake.NONE ? 60 : 7));
+                    .patience(Duration.ofSeconds(mistake == Mistake.NONE ? 60 : 7));
             return choice.apply(test)
                     .pipeline(2, instance -> new Ending(instance, group, mistake))
                     .verdict();
@@ -201,9 +202,12 @@ class RebalanceSequencesIT {
             this.onEnd = onEnd;
             Map<String, Object> config = new HashMap<>(Map.of("session.timeout.ms", "30000"));
             switch (group) {
-                case COOPERATIVE -> config.put("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
+                case COOPERATIVE ->
+                    config.put("partition.assignment.strategy", CooperativeStickyAssignor.class.getName());
                 case CONSUMER_PROTOCOL -> started.onConsumerProtocol();
-                case STATIC -> config.put("group.instance.id", "relay-" + started.instance().number());
+                case STATIC ->
+                    config.put(
+                            "group.instance.id", "relay-" + started.instance().number());
                 case EAGER -> {}
             }
             consumer = started.consumer(config);

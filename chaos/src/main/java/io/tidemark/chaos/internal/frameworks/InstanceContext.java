@@ -1,19 +1,19 @@
 package io.tidemark.chaos.internal.frameworks;
 
-import io.tidemark.chaos.internal.proxy.ClientTimeouts;
-import java.util.function.Consumer;
-import java.util.List;
 import io.tidemark.chaos.exactlyonce.Pipeline;
 import io.tidemark.chaos.exactlyonce.PipelineAccess;
 import io.tidemark.chaos.internal.engine.instances.Bypasses;
 import io.tidemark.chaos.internal.engine.instances.Routes;
 import io.tidemark.chaos.internal.engine.instances.ScheduledTasks;
 import io.tidemark.chaos.internal.proxy.BackOffClock;
+import io.tidemark.chaos.internal.proxy.ClientTimeouts;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

@@ -70,7 +70,14 @@ final class InstanceEnds implements AutoCloseable {
 
     /** @param isAlive see {@link EndSigns#isAlive} */
     private record End(
-            int instance, long nanos, String when, String error, Kind kind, boolean isAlive, boolean isRestarted, boolean isAtDeployment) {}
+            int instance,
+            long nanos,
+            String when,
+            String error,
+            Kind kind,
+            boolean isAlive,
+            boolean isRestarted,
+            boolean isAtDeployment) {}
 
     /** @param isLook false to spare the costly signs */
     private record Rule(InstanceEnds ends, boolean hasWork, boolean isLook) implements EndRule {

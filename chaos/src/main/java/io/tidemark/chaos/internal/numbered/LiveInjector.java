@@ -7,7 +7,6 @@ import io.tidemark.chaos.internal.engine.injection.Leaders;
 import io.tidemark.chaos.internal.engine.injection.StepFault;
 import io.tidemark.chaos.internal.engine.injection.Trial;
 import io.tidemark.chaos.internal.engine.result.TrialResult;
-import io.tidemark.chaos.internal.engine.result.TrialResult.Outcome;
 import io.tidemark.chaos.internal.engine.traffic.Groups;
 import io.tidemark.chaos.internal.engine.traffic.Step;
 import io.tidemark.chaos.internal.engine.traffic.Timing;
@@ -161,7 +160,8 @@ final class LiveInjector implements Injector {
     public boolean isDue() {
         return armed().trigger().hit().isPresent()
                 || refused.isPresent()
-                || ((!live.instances.areAllRunning() || faultInjector.keepsAway()) && armed().absence().hasPassed());
+                || ((!live.instances.areAllRunning() || faultInjector.keepsAway())
+                        && armed().absence().hasPassed());
     }
 
     @Override

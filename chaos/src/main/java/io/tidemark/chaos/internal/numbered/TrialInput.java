@@ -1,13 +1,10 @@
 package io.tidemark.chaos.internal.numbered;
 
-import io.tidemark.chaos.internal.engine.result.Coverage;
-import java.util.TreeSet;
-import java.util.SortedSet;
-import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.internal.engine.injection.Workload;
+import io.tidemark.chaos.internal.engine.result.Coverage;
 import io.tidemark.chaos.internal.numbered.InputProducer.Numbered;
 import io.tidemark.chaos.internal.numbered.trials.Backlog;
 import io.tidemark.chaos.internal.numbered.trials.OutputCheck;
@@ -17,6 +14,9 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;

@@ -1,14 +1,13 @@
 package io.tidemark.chaos.internal.proxy;
 
-import io.tidemark.broker.protocol.BufferRecords;
-import io.tidemark.broker.protocol.message.FetchResponse;
-import io.tidemark.broker.protocol.Records;
-import java.util.function.BiPredicate;
 import io.netty.buffer.ByteBuf;
 import io.tidemark.broker.faults.request.ErrorAnswer;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.Records;
+import io.tidemark.broker.protocol.message.FetchResponse;
 import io.tidemark.broker.protocol.message.RequestHeader;
 import io.tidemark.broker.protocol.message.ShareFetchRequest;
 import io.tidemark.broker.types.Uuid;
@@ -18,6 +17,7 @@ import io.tidemark.chaos.internal.proxy.service.ServiceRequest;
 import java.net.InetSocketAddress;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** A request of an instance to a broker or another service, and its answer. Used on the loop of {@link Gateways}. */

@@ -213,7 +213,9 @@ final class GatewayLink implements Exchange.Connection {
     }
 
     private void deliver(Sent sent, @Nullable ApiMessage answer, ByteBuf frame) {
-        if (answer != null && (GatewayAddresses.replace(answer, gateway::portTo) || sent.exchange().isAnswerChanged())) {
+        if (answer != null
+                && (GatewayAddresses.replace(answer, gateway::portTo)
+                        || sent.exchange().isAnswerChanged())) {
             answer(sent, answer);
         } else {
             expected.remove(sent.correlationId());

@@ -17,9 +17,13 @@ import org.springframework.kafka.listener.MessageListenerContainer;
 final class RunningClients {
     private RunningClients() {}
 
-    static List<Timeout> timeoutsOf(List<? extends ProducerFactory<?, ?>> factories, List<MessageListenerContainer> listeners) {
+    static List<Timeout> timeoutsOf(
+            List<? extends ProducerFactory<?, ?>> factories, List<MessageListenerContainer> listeners) {
         return Stream.concat(
-                        factories.stream().distinct().flatMap(RunningClients::producersOf).flatMap(RunningClients::ofProducer),
+                        factories.stream()
+                                .distinct()
+                                .flatMap(RunningClients::producersOf)
+                                .flatMap(RunningClients::ofProducer),
                         listeners.stream().flatMap(RunningClients::ofCommits))
                 .toList();
     }

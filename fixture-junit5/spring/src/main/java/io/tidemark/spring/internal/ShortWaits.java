@@ -1,9 +1,5 @@
 package io.tidemark.spring.internal;
 
-import java.util.function.Supplier;
-import java.util.function.Consumer;
-import org.springframework.kafka.core.KafkaTemplate;
-import org.springframework.kafka.core.ProducerFactory;
 import io.tidemark.chaos.internal.frameworks.InstanceContext;
 import io.tidemark.chaos.internal.frameworks.InstanceContext.RetryPauses;
 import java.util.HashMap;
@@ -11,18 +7,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.config.StreamsBuilderFactoryBean;
 import org.springframework.kafka.core.DefaultKafkaConsumerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.core.ProducerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskHolder;
 
 /** Shortens the heartbeats, back-offs and commit intervals of an instance, before its listeners start. Configured intervals stay. */
-record ShortWaits(RetryPauses shortened, ConfigurableListableBeanFactory beans, Optional<InstanceContext.Timers> timers, Consumer<Supplier<List<InstanceContext.Timeout>>> onClients)
+record ShortWaits(
+        RetryPauses shortened,
+        ConfigurableListableBeanFactory beans,
+        Optional<InstanceContext.Timers> timers,
+        Consumer<Supplier<List<InstanceContext.Timeout>>> onClients)
         implements BeforeListeners {
     /** The property that switches this off. */
     static final String PROPERTY = "tidemark.short-waits";

@@ -76,7 +76,8 @@ public final class Wiring implements BeanPostProcessor, PriorityOrdered {
                                 new ShortWaits(
                                         pauses,
                                         beans,
-                                        InstanceContext.of(instance).timers(), InstanceContext.of(instance)::onClients)));
+                                        InstanceContext.of(instance).timers(),
+                                        InstanceContext.of(instance)::onClients)));
             }
             beans.registerSingleton(
                     Wiring.class.getName(),

@@ -1,10 +1,10 @@
 package io.tidemark.broker.faults.request;
 
-import io.tidemark.broker.protocol.BufferRecords;
 import io.netty.buffer.Unpooled;
 import io.tidemark.broker.faults.request.MessageFields.Field;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.MessageReader;
 import io.tidemark.broker.protocol.MessageWriter;

@@ -1,10 +1,10 @@
 package io.tidemark.broker.faults.request;
 
-import io.tidemark.broker.protocol.BufferRecords;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
+import io.tidemark.broker.protocol.BufferRecords;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.MessageWriter;
 import io.tidemark.broker.protocol.message.FetchRequest;
@@ -47,10 +47,12 @@ class ErrorAnswerTest {
     @Test
     void aFailedPartitionOfAFetchHasEmptyRecords() {
         short version = 12;
-        FetchResponse answer = (FetchResponse) ErrorAnswer.to(ApiKey.FETCH, version, FilledRequest.of(ApiKey.FETCH, version), ERROR)
-                .orElseThrow();
+        FetchResponse answer =
+                (FetchResponse) ErrorAnswer.to(ApiKey.FETCH, version, FilledRequest.of(ApiKey.FETCH, version), ERROR)
+                        .orElseThrow();
 
-        assertThat(answer.responses().getFirst().partitions().getFirst().records()).isEqualTo(BufferRecords.EMPTY);
+        assertThat(answer.responses().getFirst().partitions().getFirst().records())
+                .isEqualTo(BufferRecords.EMPTY);
     }
 
     private static void clientsFindTheErrorIn(ApiKey apiKey, short version) {

@@ -75,7 +75,10 @@ final class BrokerOutage implements Course {
 
     private static StepFault fault(boolean isAtSend) {
         FaultName name = new FaultName(
-                "an outage of the brokers", "outage of the brokers", Link.AT, "the brokers refuse the %s until it times out");
+                "an outage of the brokers",
+                "outage of the brokers",
+                Link.AT,
+                "the brokers refuse the %s until it times out");
         return new StepFault(
                         ClientFault.BROKER_OUTAGE,
                         name,

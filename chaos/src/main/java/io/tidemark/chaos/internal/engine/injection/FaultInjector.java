@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.engine.injection;
 
-import java.util.Optional;
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.internal.engine.instances.Instances;
@@ -16,6 +15,7 @@ import io.tidemark.chaos.internal.time.Time;
 import io.tidemark.errors.ClusterException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -99,7 +99,9 @@ public final class FaultInjector {
                         ? request != null && request.repeats(wanted)
                         : step.equals(trial.step())
                                 && fault.canBeginAt(exchange)
-&& !traffic.of(exchange.gateway().instance()).group().isAway()
+                                && !traffic.of(exchange.gateway().instance())
+                                        .group()
+                                        .isAway()
                                 && !(skipsOne && passedOnce.add(exchange.gateway())),
                 fault.has(StepFault.Trait.AT_RESPONSE),
                 wanted == null ? Trigger.Needs.NEW_INPUT : Trigger.Needs.NOTHING,

@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.engine.injection;
 
-import io.tidemark.chaos.internal.engine.injection.Reactions.Reaction;
 import io.tidemark.broker.protocol.ApiKey;
+import io.tidemark.chaos.internal.engine.injection.Reactions.Reaction;
 import io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event;
 import io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Work;
 import io.tidemark.chaos.internal.engine.traffic.GroupActivity;
@@ -107,9 +107,10 @@ final class RebalanceCourse implements Course {
             // The next event overtakes a late request. The member may wait for its answer, and do no work.
             if (!isLate && (!work.reach() || work.hasEnded())) {
                 String missed = sequence.work() == Work.FAILING ? " did not retry " : " did not come to ";
-                throw new CannotInject("instance " + hit.instance() + (work.hasEnded() ? " ended" : missed + hit.request())
-                        + " before " + event.noun
-                        + (played.isEmpty() ? "" : ", after " + String.join(" and ", played)));
+                throw new CannotInject(
+                        "instance " + hit.instance() + (work.hasEnded() ? " ended" : missed + hit.request())
+                                + " before " + event.noun
+                                + (played.isEmpty() ? "" : ", after " + String.join(" and ", played)));
             }
             BooleanSupplier isOver = start(event, member, hit, isLate);
             isLate = event == Event.LATE_REQUEST;
@@ -123,7 +124,8 @@ final class RebalanceCourse implements Course {
     /** Begins an event, and returns the condition of its end. */
     private BooleanSupplier start(Event event, GatedMember member, TriggeredRequest hit, boolean isLate) {
         GroupActivity group = member.group();
-        List<GatedMember> peers = members.stream().filter(peer -> peer != member).toList();
+        List<GatedMember> peers =
+                members.stream().filter(peer -> peer != member).toList();
         int joins = group.joins();
         BooleanSupplier isSettled = () -> (membership != Membership.CLASSIC || group.joins() > joins)
                 && areGroupsStable(false)
@@ -141,8 +143,9 @@ final class RebalanceCourse implements Course {
             member.lateRequest.open();
         }
         if (event == Event.LATE_REQUEST) {
-            member.lateRequest.close((exchange, _) ->
-                    membership == Membership.CLASSIC ? exchange.apiKey() == ApiKey.SYNC_GROUP : GroupActivity.isHeartbeat(exchange));
+            member.lateRequest.close((exchange, _) -> membership == Membership.CLASSIC
+                    ? exchange.apiKey() == ApiKey.SYNC_GROUP
+                    : GroupActivity.isHeartbeat(exchange));
             group.askToRejoin();
             return member.lateRequest::isHolding;
         }
@@ -187,7 +190,7 @@ final class RebalanceCourse implements Course {
                     Timing.REBALANCE,
                     () -> peer.group().joins() > joins
                             || peer.group().isJoining()
-|| peer.group().heartbeats() > heartbeats + 1
+                            || peer.group().heartbeats() > heartbeats + 1
                             || injector.traffic.of(peer.instance) != peer.activity
                             || peer.group().hasLeft());
         }

@@ -113,7 +113,10 @@ record RebalanceSequence(Work work, List<Event> events) {
 
     /** Returns true if nothing fails in it, and the member sees only what other members cause when they join and leave. */
     boolean isOfDeployment() {
-        return work != Work.FAILING && events.stream().allMatch(event -> event.isOfPeer() || event == Event.IDLE_REBALANCE || event == Event.LATE_REQUEST);
+        return work != Work.FAILING
+                && events.stream()
+                        .allMatch(event ->
+                                event.isOfPeer() || event == Event.IDLE_REBALANCE || event == Event.LATE_REQUEST);
     }
 
     /** Returns true if it is another sequence without some of its events. */

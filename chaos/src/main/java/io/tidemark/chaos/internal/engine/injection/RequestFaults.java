@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.engine.injection;
 
-import io.tidemark.chaos.internal.proxy.Exchange;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.protocol.message.EndTxnRequest;
 import io.tidemark.chaos.internal.engine.injection.FaultName.Link;
@@ -11,6 +10,7 @@ import io.tidemark.chaos.internal.engine.traffic.Step.Role;
 import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
+import io.tidemark.chaos.internal.proxy.Exchange;
 import io.tidemark.chaos.internal.proxy.Gateways;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;

@@ -1,7 +1,5 @@
 package io.tidemark.chaos.internal.engine.injection;
 
-import java.util.function.Supplier;
-import java.util.List;
 import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.engine.traffic.Step;
@@ -9,11 +7,13 @@ import io.tidemark.chaos.internal.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import io.tidemark.chaos.internal.proxy.Exchange;
 import io.tidemark.requests.ClientFault;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** One thing that a real cluster, network or machine does to an application at one of its steps. It is defined once, and has no state. */

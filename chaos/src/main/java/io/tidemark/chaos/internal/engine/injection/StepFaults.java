@@ -1,10 +1,10 @@
 package io.tidemark.chaos.internal.engine.injection;
 
-import java.util.stream.Stream;
 import io.tidemark.requests.ClientFault;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The list of all faults. Those that find the most mistakes in the least time come first. */
 public final class StepFaults {
@@ -55,7 +55,10 @@ public final class StepFaults {
      * @param leftOut the kinds that the test has named in {@code without}
      */
     public static List<StepFault> ofVerdict(boolean triesAllRebalances, Set<ClientFault> leftOut) {
-        return Stream.of(all().stream(), new Rebalances(triesAllRebalances, leftOut).faults(), BrokerOutage.faults(leftOut))
+        return Stream.of(
+                        all().stream(),
+                        new Rebalances(triesAllRebalances, leftOut).faults(),
+                        BrokerOutage.faults(leftOut))
                 .flatMap(faults -> faults)
                 .toList();
     }

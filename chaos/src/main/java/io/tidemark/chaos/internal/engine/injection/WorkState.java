@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.engine.injection;
 
-import io.tidemark.chaos.internal.engine.injection.Reactions.Reaction;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.chaos.internal.engine.injection.Reactions.Reaction;
 import io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Work;
 import io.tidemark.chaos.internal.engine.traffic.GroupActivity;
 import io.tidemark.chaos.internal.engine.traffic.Step;
@@ -111,7 +111,9 @@ abstract sealed class WorkState {
                     () -> member.group().isJoining() || member.group().joins() > joins || isOver.getAsBoolean());
             injector.reactions.set(Reaction.WAITS_FOR_ITS_WORK, step, !takesPart);
             // A member may also wait for its work between the two rounds of a cooperative rebalance.
-            while (takesPart && member.group().isJoining() && await(HEARTBEAT, () -> !member.group().isJoining())) {
+            while (takesPart
+                    && member.group().isJoining()
+                    && await(HEARTBEAT, () -> !member.group().isJoining())) {
                 await(Timing.MOMENT, isOver);
             }
             if (!takesPart || !await(HEARTBEAT, isOver)) {
@@ -153,7 +155,9 @@ abstract sealed class WorkState {
                 exchange.fail();
             } else {
                 exchange.refuse(
-                        step.isInTransaction() ? RequestFaults.abortableErrorOf(exchange) : ErrorCode.UNKNOWN_SERVER_ERROR);
+                        step.isInTransaction()
+                                ? RequestFaults.abortableErrorOf(exchange)
+                                : ErrorCode.UNKNOWN_SERVER_ERROR);
             }
             return true;
         }
@@ -163,9 +167,9 @@ abstract sealed class WorkState {
             if (step.isPlainSend()) {
                 injector.workload.allowReplayOrder();
             }
-            boolean isReached = await(
-                            injector.stretched(Outages.LONGEST), () -> member.work.isHolding() || failuresLeft.get() <= 0)
-                    && member.work.isHolding();
+            boolean isReached =
+                    await(injector.stretched(Outages.LONGEST), () -> member.work.isHolding() || failuresLeft.get() <= 0)
+                            && member.work.isHolding();
             if (!isReached && failuresLeft.get() > 0) {
                 injector.reactions.set(Reaction.NO_RETRY, step, true);
             }
@@ -227,7 +231,9 @@ abstract sealed class WorkState {
             member.activity.forgetInput();
             member.withhold(GatedMember.NO_INPUT);
             member.work.open();
-            await(Timing.MOMENT, () -> isDelivered || !member.activity.newInput().isEmpty());
+            await(
+                    Timing.MOMENT,
+                    () -> isDelivered || !member.activity.newInput().isEmpty());
             injector.waits.pause(Timing.REACTION.dividedBy(3));
             member.groupRequests.open();
             await(Timing.REBALANCE, isOver);

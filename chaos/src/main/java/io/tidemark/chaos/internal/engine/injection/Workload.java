@@ -1,11 +1,11 @@
 package io.tidemark.chaos.internal.engine.injection;
 
-import java.util.TreeSet;
-import java.util.SortedSet;
-import java.util.Set;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 
 /** The input and the output of a trial. The defaults are those of a repeated test, which writes its own input. */
 public interface Workload {

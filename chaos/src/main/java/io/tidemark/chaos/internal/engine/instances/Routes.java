@@ -1,12 +1,12 @@
 package io.tidemark.chaos.internal.engine.instances;
 
-import io.tidemark.chaos.internal.proxy.ClientTimeouts;
-import java.util.function.Supplier;
-import java.util.List;
 import io.tidemark.chaos.internal.engine.run.RunScope;
 import io.tidemark.chaos.internal.proxy.BackOffClock;
+import io.tidemark.chaos.internal.proxy.ClientTimeouts;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides at which address an instance reaches a service. */

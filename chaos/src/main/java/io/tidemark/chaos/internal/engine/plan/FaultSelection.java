@@ -14,7 +14,12 @@ import java.util.Set;
  * @param leftOut the kinds that the test has named in {@code without}. No other fault has them as a part
  */
 public record FaultSelection(
-        Set<ClientFault> kinds, OptionalInt kills, String firstTrial, String lastTrial, boolean stopsAtFinding, Set<ClientFault> leftOut) {
+        Set<ClientFault> kinds,
+        OptionalInt kills,
+        String firstTrial,
+        String lastTrial,
+        boolean stopsAtFinding,
+        Set<ClientFault> leftOut) {
     /** The name of the trial that needs no step, because it only sends input in an aborted transaction. */
     public static final String ABORTED_INPUT = "aborted input";
 

@@ -211,7 +211,8 @@ public final class TrialPlan {
     public void reportRest(Coverage coverage, boolean isBroken, String whyEnded) {
         Stream.of(FaultKind.values()).forEach(kind -> coverage.tried(kind, extentOf(kind, coverage.trials())));
         for (ClientFault kind : ClientFault.values()) {
-            if (faults.stream().anyMatch(fault -> fault.kind() == kind) && begun.stream().noneMatch(trial -> trial.fault().kind() == kind)) {
+            if (faults.stream().anyMatch(fault -> fault.kind() == kind)
+                    && begun.stream().noneMatch(trial -> trial.fault().kind() == kind)) {
                 coverage.notTried(kind.name(), whyNot(kind, isBroken));
             }
         }

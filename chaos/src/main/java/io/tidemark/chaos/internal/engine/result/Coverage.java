@@ -189,7 +189,8 @@ public final class Coverage {
 
     /** Moves a trial behind all others so far, so that a finding which they share is told by another one. */
     public void rankLast(String name) {
-        List<TrialResult> moved = trials.stream().filter(trial -> trial.name().equals(name)).toList();
+        List<TrialResult> moved =
+                trials.stream().filter(trial -> trial.name().equals(name)).toList();
         trials.removeAll(moved);
         trials.addAll(moved);
     }

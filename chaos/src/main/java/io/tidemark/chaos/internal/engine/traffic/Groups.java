@@ -87,7 +87,8 @@ public final class Groups {
      */
     public boolean areStable(IntPredicate isAway, boolean isPatient) {
         return joined.entrySet().stream()
-                .filter(one -> !isAway.test(one.getKey()) && !Objects.requireNonNull(instances.get(one.getKey())).isAway())
+                .filter(one -> !isAway.test(one.getKey())
+                        && !Objects.requireNonNull(instances.get(one.getKey())).isAway())
                 .allMatch(one -> one.getValue().stream()
                         .filter(this::isWorking)
                         .allMatch(group -> Objects.requireNonNull(instances.get(one.getKey()))

@@ -87,7 +87,8 @@ public final class Retries {
                                                     batch.crc(),
                                                     List.of(batch.producerId(), batch.producerEpoch()))))));
         } else if (exchange.isChange()) {
-            Object data = exchange.request() instanceof OffsetCommitRequest commit ? commit.topics() : exchange.request();
+            Object data =
+                    exchange.request() instanceof OffsetCommitRequest commit ? commit.topics() : exchange.request();
             contents.put(String.valueOf(exchange.apiKey()), new Content(String.valueOf(data), ""));
         }
         return contents;

@@ -28,7 +28,8 @@ public final class StuckProducers {
                     && Offsets.errorIn(answer).isPresent()) {
                 clients.remove(exchange.clientId());
             } else if (exchange.answer() instanceof TxnOffsetCommitResponse) {
-                clients.computeIfPresent(exchange.clientId(), (_, sent) -> new Repeats(sent.offsets(), sent.times(), true));
+                clients.computeIfPresent(
+                        exchange.clientId(), (_, sent) -> new Repeats(sent.offsets(), sent.times(), true));
             }
         } else if (exchange.request() instanceof EndTxnRequest) {
             clients.remove(exchange.clientId());
@@ -36,7 +37,8 @@ public final class StuckProducers {
             Map<String, Long> offsets = Offsets.committedBy(exchange);
             Repeats before = clients.get(exchange.clientId());
             // A request that a fault has refused has no answer here.
-            int times = before != null && before.isAccepted() && before.offsets().equals(offsets) ? before.times() + 1 : 1;
+            int times =
+                    before != null && before.isAccepted() && before.offsets().equals(offsets) ? before.times() + 1 : 1;
             clients.put(exchange.clientId(), new Repeats(offsets, times, false));
             count += times == REPEATS_OF_A_LOOP ? 1 : 0;
         }

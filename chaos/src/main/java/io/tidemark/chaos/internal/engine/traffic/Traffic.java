@@ -162,8 +162,9 @@ public final class Traffic implements Interceptor {
     }
 
     public synchronized void healAllOnLoop() {
-        List<InstanceActivity> present =
-                instances.values().stream().filter(instance -> !instance.group().isAway()).toList();
+        List<InstanceActivity> present = instances.values().stream()
+                .filter(instance -> !instance.group().isAway())
+                .toList();
         present.forEach(InstanceActivity::heal);
         present.forEach(instance -> instance.gateway.resume());
     }

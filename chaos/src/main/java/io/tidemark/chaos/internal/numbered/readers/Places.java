@@ -101,7 +101,7 @@ public final class Places implements AutoCloseable {
         Map<String, Place> places = new TreeMap<>();
         if (!written.isEmpty()) {
             topics.read(topic -> written.contains(topic) && mayHaveEffects(topic))
-                .forEach(topic -> places.put(topic.name(), topic.with(traitsOf(topic.name()))));
+                    .forEach(topic -> places.put(topic.name(), topic.with(traitsOf(topic.name()))));
         }
         requests.read().forEach(kind -> places.put(kind.name(), kind));
         stores.read(isFresh).forEach(table -> places.put(table.name(), table));

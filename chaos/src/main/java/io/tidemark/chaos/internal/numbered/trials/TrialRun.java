@@ -1,7 +1,5 @@
 package io.tidemark.chaos.internal.numbered.trials;
 
-import java.util.Set;
-import java.util.HashSet;
 import io.tidemark.chaos.internal.engine.TrialLoop;
 import io.tidemark.chaos.internal.engine.injection.StepFault;
 import io.tidemark.chaos.internal.engine.injection.Symptoms;
@@ -17,8 +15,10 @@ import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import io.tidemark.chaos.internal.engine.waiting.ApplicationWait;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,8 @@
 package io.tidemark.chaos.internal.numbered.trials;
 
 import io.tidemark.broker.text.BooleanSetting;
-import io.tidemark.chaos.internal.engine.injection.StepFaults;
-import java.util.HashSet;
 import io.tidemark.chaos.internal.engine.TrialLoop;
+import io.tidemark.chaos.internal.engine.injection.StepFaults;
 import io.tidemark.chaos.internal.engine.injection.Trial;
 import io.tidemark.chaos.internal.engine.plan.TrialPlan;
 import io.tidemark.chaos.internal.engine.report.FailedTrials;
@@ -16,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,7 +56,12 @@ public final class Trials implements TrialLoop.RunSequence {
     public Trials(RunState run, Injector injector) {
         this.run = run;
         this.injector = injector;
-        this.plan = new TrialPlan(injector::profiles, run.terms.selection(), StepFaults.ofVerdict(BooleanSetting.parse(ALL_REBALANCES, System.getProperty(ALL_REBALANCES, "false")), run.terms.selection().leftOut()));
+        this.plan = new TrialPlan(
+                injector::profiles,
+                run.terms.selection(),
+                StepFaults.ofVerdict(
+                        BooleanSetting.parse(ALL_REBALANCES, System.getProperty(ALL_REBALANCES, "false")),
+                        run.terms.selection().leftOut()));
     }
 
     /** Runs the trials, when the undisturbed input has come out. Returns false if they have ended because output stays missing. */
@@ -79,8 +84,11 @@ public final class Trials implements TrialLoop.RunSequence {
             isComplete = run.resumption.goOn(isComplete);
         }
         Optional<Trial> next = isComplete ? shorter().or(this::planned) : Optional.empty();
-        next.ifPresent(trial -> attemptsLeft =
-                isNamed(trial) && trial.fault().kind() != ClientFault.SERVICE_OUTAGE && trial.fault().kind() != ClientFault.BROKER_OUTAGE ? MOST_ATTEMPTS - 1 : 0);
+        next.ifPresent(trial -> attemptsLeft = isNamed(trial)
+                        && trial.fault().kind() != ClientFault.SERVICE_OUTAGE
+                        && trial.fault().kind() != ClientFault.BROKER_OUTAGE
+                ? MOST_ATTEMPTS - 1
+                : 0);
         return next.map(trial -> open(trial, false, false));
     }
 

@@ -14,7 +14,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RebalancesTest {
     @ParameterizedTest
-    @CsvSource({"CLASSIC, true", "CLASSIC, false", "INCREMENTAL, true", "INCREMENTAL, false", "SHARE, true", "SHARE, false"})
+    @CsvSource({
+        "CLASSIC, true",
+        "CLASSIC, false",
+        "INCREMENTAL, true",
+        "INCREMENTAL, false",
+        "SHARE, true",
+        "SHARE, false"
+    })
     void theFixedListCoversEachPair(Membership group, boolean hasPeers) {
         Set<RebalanceSequence> cover = Rebalances.coverOf(group, hasPeers);
         List<Event> events = Stream.of(Event.values())
@@ -24,19 +31,23 @@ class RebalancesTest {
         assertThat(RebalanceSequence.all()).containsAll(cover);
         assertThat(events).isNotEmpty().allSatisfy(event -> {
             for (Work work : List.of(Work.IN_PROGRESS, Work.FAILING, Work.FETCHED)) {
-                assertThat(cover).anyMatch(one -> one.work() == work && one.events().contains(event));
+                assertThat(cover)
+                        .anyMatch(one -> one.work() == work && one.events().contains(event));
             }
             for (Event other : events) {
                 assertThat(cover).anyMatch(one -> one.events().containsAll(List.of(event, other)));
             }
-            assertThat(cover).anyMatch(one -> one.work() != Work.FAILING && one.events().getLast() == event);
+            assertThat(cover)
+                    .anyMatch(one -> one.work() != Work.FAILING && one.events().getLast() == event);
         });
     }
 
     @Test
     void eachSequenceHasANameOfItsOwn() {
         assertThat(RebalanceSequence.all()).map(one -> one.name().at("send")).doesNotHaveDuplicates();
-        assertThat(RebalanceSequence.of(Work.FAILING, Event.JOIN, Event.EVICTION).name().at("PRODUCE to bills"))
+        assertThat(RebalanceSequence.of(Work.FAILING, Event.JOIN, Event.EVICTION)
+                        .name()
+                        .at("PRODUCE to bills"))
                 .isEqualTo("a join, then an eviction during a failing PRODUCE to bills");
     }
 

@@ -215,7 +215,8 @@ class TrialPlanTest {
                 List.of(steps), opaque, Set.of(), Membership.CLASSIC, Set.of(WorkCycle.Trait.COMMITS_PROMPTLY));
         return new TrialPlan(
                 () -> List.of(new ApplicationProfile(cycle, List.of(0, 1), false, Set.of("bills"))),
-                new FaultSelection(kinds, kills, firstTrial.isEmpty() ? onlyTrial : firstTrial, onlyTrial), StepFaults.ofVerdict(false, leftOut));
+                new FaultSelection(kinds, kills, firstTrial.isEmpty() ? onlyTrial : firstTrial, onlyTrial),
+                StepFaults.ofVerdict(false, leftOut));
     }
 
     private List<Trial> trials(Step... steps) {
