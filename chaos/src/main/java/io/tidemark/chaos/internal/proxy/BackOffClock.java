@@ -21,20 +21,14 @@ public final class BackOffClock {
     private final Map<Thread, Long> skippedInOutageMs = new HashMap<>();
     private final Set<Thread> held = new HashSet<>();
     private long outageEndMs = Long.MIN_VALUE;
-    private boolean retriesAtOnce;
 
     public BackOffClock(LongSupplier nowMs) {
         this.nowMs = nowMs;
     }
 
-    /** Lets the first attempt after an error or an outage come without a pause. Only the second waits for a pool to recover. */
-    public synchronized void retryAtOnce() {
-        retriesAtOnce = true;
-    }
-
     /** Returns true while the attempts follow each other at once, so that a consumer's pending fetch is all that delays them. */
     synchronized boolean isHurrying() {
-        return retriesAtOnce && nowMs.getAsLong() < outageEndMs;
+        return nowMs.getAsLong() < outageEndMs;
     }
 
     public synchronized void beginOutage(Duration length) {
@@ -70,7 +64,8 @@ public final class BackOffClock {
         private Retry() {}
 
         /**
-         * Returns how long the thread is to pause. Unless it falls into an outage, the last attempt comes no earlier than intended,
+         * Returns how long the thread is to pause. The first attempt after an error or an outage comes at once, and only the second
+         * waits for a pool to recover. Unless it falls into an outage, the last attempt comes no earlier than intended,
          * because a pool or a circuit breaker recovers in real time.
          */
         public long pauseMs(long intendedMs, boolean isBeforeLastAttempt) {
@@ -88,7 +83,7 @@ public final class BackOffClock {
                 awaitEndOfOutage(thread);
                 long heldMs = nowMs.getAsLong() - startMs;
                 boolean awaitsPool = mayShorten || wasAtOnce;
-                wasAtOnce = mayShorten && retriesAtOnce;
+                wasAtOnce = mayShorten;
                 long shortMs = wasAtOnce ? 0 : Math.min(intendedMs, RECOVERY_MS);
                 long wantedMs = isBeforeLastAttempt
                         ? intendedMs + Math.max(0, skippedMs() - skippedBeforeMs)

@@ -9,7 +9,6 @@ import io.tidemark.chaos.internal.engine.run.TimeLimit;
 import io.tidemark.chaos.internal.engine.topics.CommittedRecords;
 import io.tidemark.chaos.internal.engine.traffic.Traffic;
 import io.tidemark.chaos.internal.engine.traffic.WorkFilter;
-import io.tidemark.chaos.internal.proxy.BackOffClock;
 import io.tidemark.chaos.internal.proxy.Gateway;
 import io.tidemark.chaos.internal.proxy.Gateways;
 import io.tidemark.chaos.internal.replay.Authorship.Written;
@@ -88,7 +87,6 @@ final class RunningCopy implements AutoCloseable {
                         Map.of("linger.ms", "10000", "batch.size", "1000000", "enable.idempotence", "false"));
         gateways.shortenFetches();
         gateways.shortenWaits();
-        gateways.backOffs().ifPresent(BackOffClock::retryAtOnce);
         gateways.witness(environment.guard());
         gateways.intercept(exchange -> {
             traffic.on(exchange);

@@ -15,8 +15,8 @@ class BackOffClockTest {
     private final BackOffClock clock = new BackOffClock(() -> 0);
 
     @Test
-    void withoutAnOutageOnlyTheFirstPauseIsShortAndTheLastMakesUpForIt() {
-        assertThat(pauses(3, 3_000)).containsExactly(600L, 3_000L, 5_400L);
+    void withoutAnOutageTheFirstTwoPausesAreShortAndTheLastMakesUpForThem() {
+        assertThat(pauses(4, 1_000)).containsExactly(0L, 600L, 1_000L, 2_400L);
         assertThat(pauses(1, 3_000)).containsExactly(3_000L);
     }
 
@@ -41,7 +41,7 @@ class BackOffClockTest {
         assertThat(pauses).isNotDone();
 
         clock.endOutage();
-        assertThat(pauses.join()).containsExactly(0L, 0L, 0L, 600L, 3_000L, 14_400L);
+        assertThat(pauses.join()).containsExactly(0L, 0L, 0L, 0L, 600L, 17_400L);
     }
 
     private List<Long> pauses(int count, long intendedMs) {
@@ -49,19 +49,5 @@ class BackOffClockTest {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(number -> retry.pauseMs(intendedMs, number == count))
                 .toList();
-    }
-
-    @Test
-    void replayRetriesAtOnceButKeepsTheTimeOfTheLastAttempt() {
-        BackOffClock hurried = new BackOffClock(() -> 0);
-        hurried.retryAtOnce();
-        BackOffClock.Retry pauses = hurried.retry();
-
-        assertThat(List.of(
-                        pauses.pauseMs(1_000, false),
-                        pauses.pauseMs(1_000, false),
-                        pauses.pauseMs(1_000, false),
-                        pauses.pauseMs(1_000, true)))
-                .containsExactly(0L, 600L, 1_000L, 2_400L);
     }
 }

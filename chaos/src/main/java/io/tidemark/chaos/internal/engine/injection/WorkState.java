@@ -74,7 +74,12 @@ abstract sealed class WorkState {
         GroupActivity group = member.group();
         int wanted = group.heartbeats() + (group.membership() == Membership.CLASSIC ? 1 : 2);
         if (!injector.reactions.has(Reaction.NO_HEARTBEATS, step)
-                && !await(HEARTBEAT, () -> group.heartbeats() >= wanted || group.isJoining() || isOver.getAsBoolean())
+                && !await(
+                        HEARTBEAT,
+                        () -> group.heartbeats() >= wanted
+                                || group.isToldToRejoin()
+                                || group.isJoining()
+                                || isOver.getAsBoolean())
                 && !hasEnded()) {
             injector.reactions.set(Reaction.NO_HEARTBEATS, step, true);
         }

@@ -3,6 +3,7 @@ package io.tidemark.chaos.internal.engine.traffic;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.ErrorCode;
+import io.tidemark.broker.protocol.message.HeartbeatResponse;
 import io.tidemark.broker.protocol.message.JoinGroupResponse;
 import io.tidemark.broker.protocol.message.SyncGroupResponse;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle.Membership;
@@ -45,6 +46,7 @@ public final class GroupActivity {
     private int leaves;
     private int joins;
     private boolean isAway;
+    private boolean isToldToRejoin;
     private boolean hasFetchedSinceSync = true;
     private long syncNanos = SystemTime.nanos();
     private long fetchNanos = SystemTime.nanos();
@@ -112,6 +114,7 @@ public final class GroupActivity {
         if (request.move() == GroupMessages.Move.JOINS) {
             state.isJoining = api == ApiKey.JOIN_GROUP;
             joins += counts ? 1 : 0;
+            isToldToRejoin = false;
             return Optional.of(member.group());
         }
         if (HEARTBEATS.containsKey(api) && counts) {
@@ -126,6 +129,7 @@ public final class GroupActivity {
     }
 
     private Optional<String> onAnswer(Sent sent, @Nullable ApiMessage answer) {
+        isToldToRejoin |= answer instanceof HeartbeatResponse && !GroupMessages.confirms(answer);
         State state = members.get(sent.member());
         if (sent.isLeave() || state == null) {
             return sent.isLeave() ? Optional.of(sent.member().group()) : Optional.empty();
@@ -221,6 +225,11 @@ public final class GroupActivity {
 
     public synchronized int joins() {
         return joins;
+    }
+
+    /** Returns true if a classic group has refused its heartbeat, and it has not joined since. */
+    public synchronized boolean isToldToRejoin() {
+        return isToldToRejoin;
     }
 
     /** Returns true if it has had the time to act on its last assignment in a classic group. */
