@@ -21,7 +21,7 @@ final class RequestFaults {
     static final FaultName LOST_ANSWER =
             new FaultName("a lost answer", "lost answer", Link.TO, "the answer to the %s does not arrive");
 
-    private static final String NEEDS_PLAIN_SEND = "needs a send outside of a transaction";
+    static final String NEEDS_PLAIN_SEND = "needs a send outside of a transaction";
     private static final String NEEDS_TRANSACTION = "needs a Kafka transaction";
 
     /** The first version of Produce whose clients know TRANSACTION_ABORTABLE (KIP-890). */

@@ -36,7 +36,7 @@ public final class StepFaults {
                 LeaderFaults.crash(),
                 Zombie.fault(),
                 RequestFaults.transactionTimeout(),
-                ServiceFaults.errorInBacklog(),
+                Backlogs.errorOfService(),
                 Outages.repeatedErrors(),
                 LeaderFaults.coordinatorMove(),
                 RequestFaults.slowSend(),
@@ -57,6 +57,7 @@ public final class StepFaults {
     public static List<StepFault> ofVerdict(boolean triesAllRebalances, Set<ClientFault> leftOut) {
         return Stream.of(
                         all().stream(),
+                        Stream.of(Backlogs.failedSend()),
                         new Rebalances(triesAllRebalances, leftOut).faults(),
                         BrokerOutage.faults(leftOut))
                 .flatMap(faults -> faults)
