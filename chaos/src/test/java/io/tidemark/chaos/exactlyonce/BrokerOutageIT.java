@@ -28,15 +28,14 @@ class BrokerOutageIT {
     @Test
     void endsWhenTheProducerGivesUp() throws Exception {
         assertThat(verdict(SHORT, false).assertHolds().report())
-                .contains("got retriable errors for send to bills until it gave up")
-                .doesNotContain("beyond the clients' timeouts");
+                .contains("got retriable errors for send to bills until it gave up");
     }
 
     @Tag("slow")
     @Test
     void saysThatALongerOutageWasNotTried() throws Exception {
         assertThat(verdict(Map.of(), true).assertHolds().report())
-                .contains("an outage of the brokers beyond the clients' timeouts", "@ClientClock");
+                .contains("a long outage of the brokers at PRODUCE to bills", "@ClientClock");
     }
 
     private static ExactlyOnceVerdict verdict(Map<String, String> timeouts, boolean ignoresTimeout) throws Exception {

@@ -1,5 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
+import java.util.function.Predicate;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
@@ -100,9 +102,9 @@ class RebalanceSequencesIT {
                 Mistake.SKIPS_A_RETURNED_PARTITION,
                 test -> test.only(ClientFault.REBALANCE).without(ClientFault.FAILED_SEND));
 
-        assertThat(verdict.report().replaceAll("\\s+", " "))
-                .contains(
-                        "1. A record to bills is lost if another member joins, and then another member leaves while its send to bills is under way.");
+        assertThat(verdict.report())
+                .contains("appeared after: instance 0 met a join, then a leave during send to bills")
+                .doesNotContain("appeared after: instance 0 met a join, then a leave, then");
     }
 
     @Test
@@ -191,6 +193,7 @@ class RebalanceSequencesIT {
         private final Consumer<String, String> consumer;
         private final Producer<String, String> producer;
         private final Deque<ConsumerRecord<String, String>> unfinished = new ArrayDeque<>();
+        private final List<ConsumerRecord<String, String>> finished = new ArrayList<>();
         private ConsumerRecord<String, String> sending;
         private Future<?> sent;
         private Future<?> sentAtRevocation;
@@ -227,7 +230,8 @@ class RebalanceSequencesIT {
                 }
                 sendNext();
                 if (isPaused && unfinished.isEmpty()) {
-                    consumer.commitAsync();
+                    consumer.commitAsync(started.after(finished), null);
+finished.clear();
                     consumer.resume(consumer.assignment());
                     isPaused = false;
                 }
@@ -238,7 +242,9 @@ class RebalanceSequencesIT {
             if (sent != null && sent.isDone()) {
                 try {
                     sent.get();
-                    unfinished.remove(sending);
+                    if (unfinished.remove(sending)) {
+finished.add(sending);
+}
                 } catch (ExecutionException e) {
                     // The record stays the first, and is sent again.
                 }
@@ -256,8 +262,9 @@ class RebalanceSequencesIT {
                 return;
             }
             sentAtRevocation = consumer.assignment().size() > partitions.size() ? sent : null;
-            boolean hadWork = unfinished.removeIf(
-                    record -> partitions.contains(new TopicPartition(record.topic(), record.partition())));
+            Predicate<ConsumerRecord<String, String>> isRevoked = record -> partitions.contains(new TopicPartition(record.topic(), record.partition()));
+finished.removeIf(isRevoked);
+boolean hadWork = unfinished.removeIf(isRevoked);
             if (hadWork && mistake == Mistake.ENDS_AT_REVOCATION) {
                 onEnd.run();
                 IllegalStateException fatal = new IllegalStateException("A partition has unfinished records");

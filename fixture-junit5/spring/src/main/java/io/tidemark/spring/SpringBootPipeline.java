@@ -84,7 +84,7 @@ import org.springframework.util.FileSystemUtils;
  *       listener with three retries of 2 s gives up during the outage; one with seven outlasts it.
  *   <li>After a single error, the first pause of that back-off is skipped, and the second is cut to 600 ms. The last attempt comes no
  *       earlier than configured.
- *   <li>For the outage of the brokers, {@code delivery.timeout.ms} and {@code max.block.ms} of Spring's producers and the timeout of a
+ *   <li>For a long outage of the brokers, {@code delivery.timeout.ms} and {@code max.block.ms} of Spring's producers and the timeout of a
  *       container's commit end within a second, in their usual order. A timeout above three minutes stays.
  * </ul>
  *

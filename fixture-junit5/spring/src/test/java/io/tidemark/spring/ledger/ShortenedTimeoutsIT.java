@@ -1,5 +1,8 @@
 package io.tidemark.spring.ledger;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.ExecutionException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
@@ -10,7 +13,6 @@ import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.spring.SpringBootPipeline;
-import java.util.concurrent.CompletionException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,22 +27,24 @@ import org.springframework.kafka.core.KafkaTemplate;
 @Timeout(300)
 @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills")})
 class ShortenedTimeoutsIT {
+    private static final String LONG = "a long outage of the brokers at PRODUCE to bills";
+
     @EnableAutoConfiguration
     static class Relay {
         private final KafkaTemplate<String, String> kafka;
-        private final boolean goesOn;
+        private final String ignored;
 
-        Relay(KafkaTemplate<String, String> kafka, @Value("${relay.goes-on}") boolean goesOn) {
+        Relay(KafkaTemplate<String, String> kafka, @Value("${relay.ignores}") String ignored) {
             this.kafka = kafka;
-            this.goesOn = goesOn;
+            this.ignored = ignored;
         }
 
         @KafkaListener(topics = "orders", groupId = "billing")
-        void bill(ConsumerRecord<String, String> order) {
+        void bill(ConsumerRecord<String, String> order) throws Exception {
             try {
-                kafka.send("bills", order.key(), order.value()).join();
-            } catch (CompletionException e) {
-                if (!goesOn) {
+                kafka.send("bills", order.key(), order.value()).get(ignored.equals("TimeoutException") ? 2 : 600, TimeUnit.SECONDS);
+            } catch (ExecutionException | TimeoutException e) {
+                if (!e.getClass().getSimpleName().equals(ignored)) {
                     throw e;
                 }
             }
@@ -49,16 +53,21 @@ class ShortenedTimeoutsIT {
 
     @Test
     void findsAnIgnoredTimeout(Cluster cluster) throws Exception {
-        assertThat(verdict(cluster, true).kinds()).containsExactly(Finding.Kind.LOST);
+        assertThat(verdict(cluster, "ExecutionException", LONG).kinds()).containsExactly(Finding.Kind.LOST);
+    }
+
+    @Test
+    void findsAnIgnoredTimeoutOfTheApplicationsOwnWait(Cluster cluster) throws Exception {
+        assertThat(verdict(cluster, "TimeoutException", "an outage of the brokers at PRODUCE to bills").kinds()).containsExactly(Finding.Kind.LOST);
     }
 
     @Test
     void theDefaultErrorHandlerSurvivesOneTimeout(Cluster cluster) throws Exception {
-        assertThat(verdict(cluster, false).assertHolds().report())
+        assertThat(verdict(cluster, "nothing", LONG).assertHolds().report())
                 .contains("send to bills until it gave up", "offset commit until it gave up");
     }
 
-    private static ExactlyOnceVerdict verdict(Cluster cluster, boolean goesOn) throws Exception {
+    private static ExactlyOnceVerdict verdict(Cluster cluster, String ignored, String firstTrial) throws Exception {
         return ExactlyOnce.on(cluster)
                 .from("orders")
                 .to("bills")
@@ -66,12 +75,13 @@ class ShortenedTimeoutsIT {
                 .atLeastOnce()
                 .withoutAbortedInput()
                 .only(ClientFault.BROKER_OUTAGE)
+.trialsBetween(firstTrial, "a long outage of the brokers at OFFSET_COMMIT")
                 .stopAtFirstFinding()
                 .pipeline(
                         1,
                         SpringBootPipeline.of(
                                 Relay.class,
-                                "relay.goes-on=" + goesOn,
+                                "relay.ignores=" + ignored,
                                 "spring.kafka.consumer.auto-offset-reset=earliest"))
                 .verdict();
     }

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.engine.injection;
 
+import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.chaos.internal.engine.injection.FaultName.Link;
 import io.tidemark.chaos.internal.engine.injection.StepFault.Trait;
@@ -25,8 +26,7 @@ import java.util.stream.Stream;
 /** The brokers answer the requests of a step with a retriable error, until the client gives one up. */
 final class BrokerOutage implements Course {
     private static final String NEEDS = "needs a send, or a commit that the application waits for";
-    private static final String LONGER = "an outage of the brokers beyond the clients' timeouts";
-    private static final String HOW = "To let three minutes pass for the clients, annotate the test with @ClientClock";
+    private static final String HOW = "the default timeouts of clients take minutes. To let these pass, annotate the test with @ClientClock";
 
     /** Clients repeat a request within this time: the default of {@code retry.backoff.max.ms}, with its jitter. */
     private static final Duration BETWEEN_RETRIES = Duration.ofMillis(1_500);
@@ -39,33 +39,45 @@ final class BrokerOutage implements Course {
 
     private final FaultInjector injector;
     private final List<Timeout> timeouts;
+    private final boolean isAdvanced;
     private final boolean isShortened;
     private final Retries retries = new Retries();
+    private final Kind kind;
 
-    private BrokerOutage(boolean isAtSend, ApplicationProfile profile, FaultInjector injector) {
+    private enum Kind {
+        /** It begins in real time, so that a wait of the application for its send ends before the producer's timeout. */
+        AT_SEND,
+        LONG_AT_SEND,
+        AT_COMMIT
+    }
+
+    private BrokerOutage(Kind kind, ApplicationProfile profile, FaultInjector injector) {
+        this.kind = kind;
         this.injector = injector;
-        this.timeouts = ClientTime.isReadByClients()
+        this.isAdvanced = ClientTime.isReadByClients();
+        this.timeouts = isAdvanced
                 ? List.of()
                 : profile.instances().stream()
                         .flatMap(instance -> injector.traffic.gateways().timeouts().of(instance).stream())
                         .toList();
-        boolean isOfProducer = isAtSend || profile.cycle().has(Role.END);
+        boolean isOfProducer = kind != Kind.AT_COMMIT || profile.cycle().has(Role.END);
         this.isShortened = timeouts.stream().anyMatch(one -> one.isOfProducer() == isOfProducer);
-        if (!isAtSend && profile.cycle().has(Role.PRODUCE) && !isShortened && !ClientTime.isReadByClients()) {
-            throw new CannotInject("only one outage of the brokers is waited for in real time. " + HOW);
+        // Only one outage is waited for in real time.
+        if (kind != Kind.AT_SEND && profile.cycle().has(Role.PRODUCE) && !isShortened && !isAdvanced) {
+            throw new CannotInject(HOW);
         }
-        timeouts.forEach(Timeout::shorten);
+        if (kind != Kind.AT_SEND) {
+            timeouts.forEach(Timeout::shorten);
+        }
     }
 
     /** @param leftOut the kinds of faults that the test has named in {@code without}. A send that is given up is a failed one */
     static Stream<StepFault> faults(Set<ClientFault> leftOut) {
-        return Stream.of(
-                fault(true)
-                        .at((_, sends) -> sends.filter(
-                                        send -> send.isInTransaction() || !leftOut.contains(ClientFault.FAILED_SEND))
-                                .limit(1)),
-                fault(false)
-                        .at((profile, commits) -> commits.filter(commit -> isAwaited(commit, profile.cycle()))
+        return Stream.of(Kind.values())
+                .map(kind -> fault(kind)
+                        .at((profile, steps) -> steps.filter(step -> kind == Kind.AT_COMMIT
+                                        ? isAwaited(step, profile.cycle())
+                                        : step.isInTransaction() || !leftOut.contains(ClientFault.FAILED_SEND))
                                 .limit(1)));
     }
 
@@ -73,12 +85,11 @@ final class BrokerOutage implements Course {
         return !cycle.isPeriodic(commit) && cycle.membership() != Membership.SHARE;
     }
 
-    private static StepFault fault(boolean isAtSend) {
-        FaultName name = new FaultName(
-                "an outage of the brokers",
-                "outage of the brokers",
-                Link.AT,
-                "the brokers refuse the %s until it times out");
+    private static StepFault fault(Kind kind) {
+        boolean isAtSend = kind != Kind.AT_COMMIT;
+        FaultName name = kind == Kind.AT_SEND
+                ? new FaultName("an outage of the brokers", "outage of the brokers", Link.AT, "the brokers refuse the %s for 10 s or more")
+                : new FaultName("a long outage of the brokers", "long outage of the brokers", Link.AT, "the brokers refuse the %s until it times out");
         return new StepFault(
                         ClientFault.BROKER_OUTAGE,
                         name,
@@ -87,7 +98,7 @@ final class BrokerOutage implements Course {
                         Trait.REFUSES,
                         Trait.LASTS,
                         Trait.REBALANCES)
-                .running((profile, injector) -> new BrokerOutage(isAtSend, profile, injector))
+                .running((profile, injector) -> new BrokerOutage(kind, profile, injector))
                 .curingLoss(seen -> seen.cycle().has(Role.END)
                         ? Cure.SEEK_AFTER_ABORT
                         : isAtSend ? Cure.CHECK_SENDS : seen.cureOfLoss());
@@ -124,20 +135,29 @@ final class BrokerOutage implements Course {
                 || hit.isOvertaken()
                 || hit.activity().group().hasLeft()
                 || injector.traffic.of(hit.instance()) != hit.activity();
-        boolean isGivenUp = ClientTime.isReadByClients()
-                ? advanceUntil(hasGoneOn)
-                : injector.waits.until(
-                        Outages.LONGEST, () -> hasGoneOn.getAsBoolean() || retries.isSilentFor(BETWEEN_RETRIES));
+        BooleanSupplier isOver = () -> hasGoneOn.getAsBoolean() || retries.isSilentFor(BETWEEN_RETRIES);
+        boolean isInRealTime = kind == Kind.AT_SEND || !(isAdvanced || isShortened);
+        boolean isGivenUp = isInRealTime && injector.waits.until(Outages.LONGEST, isOver);
+        boolean isHurried = !isGivenUp && (isAdvanced || isShortened);
+        if (isHurried) {
+            timeouts.forEach(Timeout::shorten);
+            isGivenUp = isAdvanced ? advanceUntil(hasGoneOn) : injector.waits.until(Outages.LONGEST, isOver);
+        }
         String crash = hit.step().isSend() ? injector.crashIfOvertaken(hit) : "";
         close();
+        if (isHurried && isAdvanced) {
+            advanceWhileStalled();
+        }
         String errors = "got retriable errors for " + hit.request();
         if (isGivenUp) {
-            return errors + " until it gave up" + (isShortened ? ", with shortened timeouts" : "") + crash;
+            return errors + " until it gave up" + (isHurried && isShortened ? ", with shortened timeouts" : "") + crash;
         }
-        if (ClientTime.isReadByClients() || isShortened) {
+        if (isHurried) {
             return errors + ", and was still retrying after three minutes of its time";
         }
-        injector.workload.notTried(LONGER, "the client was still retrying after 10 s. " + HOW);
+        if (kind == Kind.AT_COMMIT) {
+            injector.workload.notTried("the timeout of " + hit.request(), HOW);
+        }
         return errors + " for 10 s";
     }
 
@@ -154,6 +174,16 @@ final class BrokerOutage implements Course {
             }
         }
         return false;
+    }
+
+    /** Ends the outage. A call that has begun in it may still wait for its timeout, which would take longer than the patience. */
+    private void advanceWhileStalled() {
+        injector.traffic.healAll();
+        Duration wait = injector.stretched(BETWEEN_RETRIES.plus(injector.workload.latency()));
+        for (long left = ClientTimeouts.OUTAGE.dividedBy(STEP); left > 0 && !injector.waits.until(wait, injector.workload::isAllOut); left--) {
+            injector.attempt(() -> injector.cluster.clock().withClients().advance(STEP));
+            wait = Timing.REACTION.dividedBy(5);
+        }
     }
 
     @Override

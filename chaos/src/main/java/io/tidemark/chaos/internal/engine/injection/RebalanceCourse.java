@@ -117,6 +117,12 @@ final class RebalanceCourse implements Course {
             work.keepUntil(isOver);
             played.add(event.noun);
         }
+        if (sequence.events().isEmpty()) {
+            injector.workload.sendMore();
+            if (work.reach()) {
+                work.keepUntil(() -> true);
+            }
+        }
         finish(work);
         return "met " + sequence.name().at(hit.request());
     }

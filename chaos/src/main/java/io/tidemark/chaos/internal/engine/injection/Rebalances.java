@@ -103,7 +103,7 @@ final class Rebalances {
                         .map(Map.Entry::getValue)
                         .toList())
                 .running((profile, injector) -> new RebalanceCourse(sequence, profile, injector))
-                .curingLoss(seen -> Cure.HANDLE_REVOCATION);
+                .curingLoss(_ -> sequence.events().isEmpty() ? Cure.UNLIMITED_RETRIES : Cure.HANDLE_REVOCATION);
     }
 
     private boolean isChosen(RebalanceSequence sequence, ApplicationProfile profile) {
