@@ -51,7 +51,9 @@ class VerdictOnClientClockIT {
                 .group("billing")
                 .atLeastOnce()
                 .only(ClientFault.BROKER_OUTAGE)
-.trialsBetween("a long outage of the brokers at PRODUCE to bills", "a long outage of the brokers at OFFSET_COMMIT")
+                .trialsBetween(
+                        "a long outage of the brokers at PRODUCE to bills",
+                        "a long outage of the brokers at OFFSET_COMMIT")
                 .stopAtFirstFinding()
                 .pipeline(
                         1,

@@ -1,7 +1,5 @@
 package io.tidemark.chaos.exactlyonce;
 
-import java.util.function.Predicate;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
@@ -11,6 +9,7 @@ import io.tidemark.chaos.internal.engine.result.TrialResult;
 import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
@@ -231,7 +231,7 @@ class RebalanceSequencesIT {
                 sendNext();
                 if (isPaused && unfinished.isEmpty()) {
                     consumer.commitAsync(started.after(finished), null);
-finished.clear();
+                    finished.clear();
                     consumer.resume(consumer.assignment());
                     isPaused = false;
                 }
@@ -243,8 +243,8 @@ finished.clear();
                 try {
                     sent.get();
                     if (unfinished.remove(sending)) {
-finished.add(sending);
-}
+                        finished.add(sending);
+                    }
                 } catch (ExecutionException e) {
                     // The record stays the first, and is sent again.
                 }
@@ -262,9 +262,10 @@ finished.add(sending);
                 return;
             }
             sentAtRevocation = consumer.assignment().size() > partitions.size() ? sent : null;
-            Predicate<ConsumerRecord<String, String>> isRevoked = record -> partitions.contains(new TopicPartition(record.topic(), record.partition()));
-finished.removeIf(isRevoked);
-boolean hadWork = unfinished.removeIf(isRevoked);
+            Predicate<ConsumerRecord<String, String>> isRevoked =
+                    record -> partitions.contains(new TopicPartition(record.topic(), record.partition()));
+            finished.removeIf(isRevoked);
+            boolean hadWork = unfinished.removeIf(isRevoked);
             if (hadWork && mistake == Mistake.ENDS_AT_REVOCATION) {
                 onEnd.run();
                 IllegalStateException fatal = new IllegalStateException("A partition has unfinished records");

@@ -1,8 +1,5 @@
 package io.tidemark.spring.ledger;
 
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.ExecutionException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.Cluster;
@@ -13,6 +10,9 @@ import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.requests.ClientFault;
 import io.tidemark.spring.SpringBootPipeline;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,8 @@ class ShortenedTimeoutsIT {
         @KafkaListener(topics = "orders", groupId = "billing")
         void bill(ConsumerRecord<String, String> order) throws Exception {
             try {
-                kafka.send("bills", order.key(), order.value()).get(ignored.equals("TimeoutException") ? 2 : 600, TimeUnit.SECONDS);
+                kafka.send("bills", order.key(), order.value())
+                        .get(ignored.equals("TimeoutException") ? 2 : 600, TimeUnit.SECONDS);
             } catch (ExecutionException | TimeoutException e) {
                 if (!e.getClass().getSimpleName().equals(ignored)) {
                     throw e;
@@ -58,7 +59,9 @@ class ShortenedTimeoutsIT {
 
     @Test
     void findsAnIgnoredTimeoutOfTheApplicationsOwnWait(Cluster cluster) throws Exception {
-        assertThat(verdict(cluster, "TimeoutException", "an outage of the brokers at PRODUCE to bills").kinds()).containsExactly(Finding.Kind.LOST);
+        assertThat(verdict(cluster, "TimeoutException", "an outage of the brokers at PRODUCE to bills")
+                        .kinds())
+                .containsExactly(Finding.Kind.LOST);
     }
 
     @Test
@@ -75,7 +78,7 @@ class ShortenedTimeoutsIT {
                 .atLeastOnce()
                 .withoutAbortedInput()
                 .only(ClientFault.BROKER_OUTAGE)
-.trialsBetween(firstTrial, "a long outage of the brokers at OFFSET_COMMIT")
+                .trialsBetween(firstTrial, "a long outage of the brokers at OFFSET_COMMIT")
                 .stopAtFirstFinding()
                 .pipeline(
                         1,

@@ -1,12 +1,12 @@
 package io.tidemark.chaos.internal.engine.injection;
 
-import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.chaos.internal.engine.injection.FaultName.Link;
 import io.tidemark.chaos.internal.engine.injection.StepFault.Trait;
 import io.tidemark.chaos.internal.engine.traffic.Retries;
 import io.tidemark.chaos.internal.engine.traffic.Step;
 import io.tidemark.chaos.internal.engine.traffic.Step.Role;
+import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle.Membership;
@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 /** The brokers answer the requests of a step with a retriable error, until the client gives one up. */
 final class BrokerOutage implements Course {
     private static final String NEEDS = "needs a send, or a commit that the application waits for";
-    private static final String HOW = "the default timeouts of clients take minutes. To let these pass, annotate the test with @ClientClock";
+    private static final String HOW =
+            "the default timeouts of clients take minutes. To let these pass, annotate the test with @ClientClock";
 
     /** Clients repeat a request within this time: the default of {@code retry.backoff.max.ms}, with its jitter. */
     private static final Duration BETWEEN_RETRIES = Duration.ofMillis(1_500);
@@ -88,8 +89,16 @@ final class BrokerOutage implements Course {
     private static StepFault fault(Kind kind) {
         boolean isAtSend = kind != Kind.AT_COMMIT;
         FaultName name = kind == Kind.AT_SEND
-                ? new FaultName("an outage of the brokers", "outage of the brokers", Link.AT, "the brokers refuse the %s for 10 s or more")
-                : new FaultName("a long outage of the brokers", "long outage of the brokers", Link.AT, "the brokers refuse the %s until it times out");
+                ? new FaultName(
+                        "an outage of the brokers",
+                        "outage of the brokers",
+                        Link.AT,
+                        "the brokers refuse the %s for 10 s or more")
+                : new FaultName(
+                        "a long outage of the brokers",
+                        "long outage of the brokers",
+                        Link.AT,
+                        "the brokers refuse the %s until it times out");
         return new StepFault(
                         ClientFault.BROKER_OUTAGE,
                         name,
@@ -180,7 +189,9 @@ final class BrokerOutage implements Course {
     private void advanceWhileStalled() {
         injector.traffic.healAll();
         Duration wait = injector.stretched(BETWEEN_RETRIES.plus(injector.workload.latency()));
-        for (long left = ClientTimeouts.OUTAGE.dividedBy(STEP); left > 0 && !injector.waits.until(wait, injector.workload::isAllOut); left--) {
+        for (long left = ClientTimeouts.OUTAGE.dividedBy(STEP);
+                left > 0 && !injector.waits.until(wait, injector.workload::isAllOut);
+                left--) {
             injector.attempt(() -> injector.cluster.clock().withClients().advance(STEP));
             wait = Timing.REACTION.dividedBy(5);
         }

@@ -76,7 +76,7 @@ record RebalanceSequence(Work work, List<Event> events) {
     /** Returns all sequences, the shortest first. */
     static List<RebalanceSequence> all() {
         // Work that fails may do harm without any event.
-List<RebalanceSequence> all = new ArrayList<>(List.of(of(Work.FAILING)));
+        List<RebalanceSequence> all = new ArrayList<>(List.of(of(Work.FAILING)));
         List<RebalanceSequence> longest =
                 Stream.of(Work.values()).map(RebalanceSequence::of).toList();
         for (int length = 1; length <= MOST_EVENTS; length++) {
@@ -103,7 +103,8 @@ List<RebalanceSequence> all = new ArrayList<>(List.of(of(Work.FAILING)));
     }
 
     boolean isPossibleIn(Membership group, boolean hasPeers) {
-        return !events.isEmpty() && events.stream().allMatch(event -> event.isPossibleIn(group, hasPeers))
+        return !events.isEmpty()
+                && events.stream().allMatch(event -> event.isPossibleIn(group, hasPeers))
                 && (group != Membership.SHARE || !work.isOfOnePartition());
     }
 
@@ -131,8 +132,8 @@ List<RebalanceSequence> all = new ArrayList<>(List.of(of(Work.FAILING)));
 
     FaultName name() {
         if (events.isEmpty()) {
- return new FaultName("a run of errors", "run of errors", Link.OF, work.clause);
-}
+            return new FaultName("a run of errors", "run of errors", Link.OF, work.clause);
+        }
         String nouns = events.stream().map(event -> event.noun).collect(Collectors.joining(", then "));
         String clauses = events.stream().map(event -> event.clause).collect(Collectors.joining(", and then "));
         String name = nouns + " " + work.link;

@@ -187,8 +187,10 @@ public final class Trials implements TrialLoop.RunSequence {
             // Takes the trial out of the plan, unless it is the first of a cause and has passed: a cause may need
             // earlier trials.
             // A sequence stays too, so that it is shortened in its turn.
-boolean isDone = outcome == Outcome.HARMED ? trial.fault().shorter().isEmpty() : outcome == Outcome.SURVIVED && !isLeading;
-if (isDone) {
+            boolean isDone = outcome == Outcome.HARMED
+                    ? trial.fault().shorter().isEmpty()
+                    : outcome == Outcome.SURVIVED && !isLeading;
+            if (isDone) {
                 plan.settle(trial);
             }
             isComplete = run.resumption.goOn(isComplete);
