@@ -42,7 +42,7 @@ final class Premises {
     /** Returns how a member of a share group has given an input up, if it has. */
     Optional<Violation.Trait> endOf(long number) {
         return input.acknowledged().stream()
-                .filter(one -> one.number() == number && one.partition() != null)
+                .filter(one -> one.number() == number && one.partition() != null && test.source() == null)
                 .findFirst()
                 .flatMap(one -> shares.endOf(String.valueOf(one.partition()), one.offset()));
     }

@@ -184,7 +184,7 @@ final class TrialInput implements Workload {
     @Override
     public SortedSet<Integer> partitionsWithInput() {
         return input.acknowledged().stream()
-                .filter(one -> one.number() >= firstNumber)
+                .filter(one -> one.number() >= firstNumber && test.source() == null)
                 .flatMap(one -> Stream.ofNullable(one.partition()))
                 .map(partition -> Integer.valueOf(partition.substring(partition.lastIndexOf('-') + 1)))
                 .collect(Collectors.toCollection(TreeSet::new));

@@ -5,7 +5,6 @@ import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Even
 import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event.JOIN;
 import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event.LATE_REQUEST;
 import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event.LEAVE;
-import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.of;
 
 import io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event;
 import io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Work;
@@ -30,32 +29,34 @@ final class Rebalances {
      * done, so each event is also the last one once.
      */
     private static final List<RebalanceSequence> COVER = List.of(
-            of(Work.OF_FIRST_PARTITION, JOIN),
-            of(Work.OF_LAST_PARTITION, JOIN),
-            of(Work.FAILING, JOIN),
-            of(Work.FAILING, LEAVE),
-            of(Work.FAILING, EVICTION),
-            of(Work.FAILING, IDLE_REBALANCE),
-            of(Work.FAILING, LATE_REQUEST),
-            of(Work.IN_PROGRESS, JOIN, LEAVE, IDLE_REBALANCE),
-            of(Work.IN_PROGRESS, EVICTION, LATE_REQUEST, LEAVE),
-            of(Work.IN_PROGRESS, JOIN, IDLE_REBALANCE, EVICTION),
-            of(Work.IN_PROGRESS, IDLE_REBALANCE, JOIN, LATE_REQUEST),
-            of(Work.FETCHED, LEAVE, JOIN),
-            of(Work.FETCHED, EVICTION, IDLE_REBALANCE),
-            of(Work.FETCHED, LATE_REQUEST));
+            RebalanceSequence.of(Work.OF_FIRST_PARTITION, JOIN),
+            RebalanceSequence.of(Work.OF_LAST_PARTITION, JOIN),
+            RebalanceSequence.of(Work.FAILING, JOIN),
+            RebalanceSequence.of(Work.FAILING, LEAVE),
+            RebalanceSequence.of(Work.FAILING, EVICTION),
+            RebalanceSequence.of(Work.FAILING, IDLE_REBALANCE),
+            RebalanceSequence.of(Work.FAILING, LATE_REQUEST),
+            RebalanceSequence.of(Work.IN_PROGRESS, JOIN, LEAVE, IDLE_REBALANCE),
+            RebalanceSequence.of(Work.IN_PROGRESS, EVICTION, LATE_REQUEST, LEAVE),
+            RebalanceSequence.of(Work.IN_PROGRESS, JOIN, IDLE_REBALANCE, EVICTION),
+            RebalanceSequence.of(Work.IN_PROGRESS, IDLE_REBALANCE, JOIN, LATE_REQUEST),
+            RebalanceSequence.of(Work.FETCHED, LEAVE, JOIN),
+            RebalanceSequence.of(Work.FETCHED, EVICTION, IDLE_REBALANCE),
+            RebalanceSequence.of(Work.FETCHED, LATE_REQUEST));
 
     /** The events that only a share group has take the places of those that it lacks. */
     private static final Map<Event, Event> IN_SHARE_GROUP =
             Map.of(IDLE_REBALANCE, Event.LOST_LOCK, LATE_REQUEST, Event.LOST_ACKNOWLEDGEMENT);
 
     private final boolean triesAll;
+    private final Set<ClientFault> chosen;
     private final Set<ClientFault> leftOut;
     private final Map<List<Object>, Set<RebalanceSequence>> covers = new HashMap<>();
     private final Map<RebalanceSequence, StepFault> faults = new LinkedHashMap<>();
 
     /** @param leftOut the kinds of faults that the test has named in {@code without} */
-    Rebalances(boolean triesAll, Set<ClientFault> leftOut) {
+    Rebalances(boolean triesAll, Set<ClientFault> chosen, Set<ClientFault> leftOut) {
+        this.chosen = chosen;
         this.triesAll = triesAll;
         this.leftOut = leftOut;
         RebalanceSequence.all().forEach(sequence -> faults.put(sequence, faultOf(sequence)));
@@ -102,7 +103,8 @@ final class Rebalances {
                         .filter(other -> other.getKey().isPartOf(sequence))
                         .map(Map.Entry::getValue)
                         .toList())
-                .running((profile, injector) -> new RebalanceCourse(sequence, profile, injector))
+                .running((profile, injector) -> new RebalanceCourse(
+                        sequence, profile, injector, step -> !Collections.disjoint(errorsOf(step), chosen)))
                 .curingLoss(_ -> sequence.events().isEmpty() ? Cure.UNLIMITED_RETRIES : Cure.HANDLE_REVOCATION);
     }
 
@@ -121,9 +123,12 @@ final class Rebalances {
 
     /** A test that has left out the errors of a step does not get them during a rebalance either. */
     private boolean mayFail(Step step, WorkCycle cycle) {
-        Set<ClientFault> errors = step.isToService()
+        return Collections.disjoint(errorsOf(step), leftOut) && !cycle.opaque().contains(step);
+    }
+
+    private static Set<ClientFault> errorsOf(Step step) {
+        return step.isToService()
                 ? Set.of(ClientFault.SERVICE_ERROR, ClientFault.SERVICE_OUTAGE)
                 : Set.of(step.isInTransaction() ? ClientFault.ABORTED_TRANSACTION : ClientFault.FAILED_SEND);
-        return Collections.disjoint(errors, leftOut) && !cycle.opaque().contains(step);
     }
 }

@@ -54,11 +54,12 @@ public final class StepFaults {
      * @param triesAllRebalances true for all sequences of events in a group, instead of a fixed list
      * @param leftOut the kinds that the test has named in {@code without}
      */
-    public static List<StepFault> ofVerdict(boolean triesAllRebalances, Set<ClientFault> leftOut) {
+    public static List<StepFault> ofVerdict(
+            boolean triesAllRebalances, Set<ClientFault> chosen, Set<ClientFault> leftOut) {
         return Stream.of(
                         all().stream(),
                         Stream.of(Backlogs.failedSend()),
-                        new Rebalances(triesAllRebalances, leftOut).faults(),
+                        new Rebalances(triesAllRebalances, chosen, leftOut).faults(),
                         BrokerOutage.faults(leftOut))
                 .flatMap(faults -> faults)
                 .toList();

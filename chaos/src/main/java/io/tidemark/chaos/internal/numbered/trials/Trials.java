@@ -61,6 +61,7 @@ public final class Trials implements TrialLoop.RunSequence {
                 run.terms.selection(),
                 StepFaults.ofVerdict(
                         BooleanSetting.parse(ALL_REBALANCES, System.getProperty(ALL_REBALANCES, "false")),
+                        run.terms.selection().kinds(),
                         run.terms.selection().leftOut()));
     }
 

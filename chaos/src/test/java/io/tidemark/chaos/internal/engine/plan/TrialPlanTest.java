@@ -216,7 +216,7 @@ class TrialPlanTest {
         return new TrialPlan(
                 () -> List.of(new ApplicationProfile(cycle, List.of(0, 1), false, Set.of("bills"))),
                 new FaultSelection(kinds, kills, firstTrial.isEmpty() ? onlyTrial : firstTrial, onlyTrial),
-                StepFaults.ofVerdict(false, leftOut));
+                StepFaults.ofVerdict(false, kinds, leftOut));
     }
 
     private List<Trial> trials(Step... steps) {
