@@ -196,7 +196,8 @@ class RebalanceSequencesIT {
         private final List<ConsumerRecord<String, String>> finished = new ArrayList<>();
         private ConsumerRecord<String, String> sending;
         private Future<?> sent;
-        private Future<?> sentAtRevocation;
+        private int sends;
+        private int sendsAtRevocation;
         private boolean isPaused;
 
         Relay(Life started, Group group, Mistake mistake, Runnable onEnd) {
@@ -252,6 +253,7 @@ class RebalanceSequencesIT {
             }
             if (sent == null && !unfinished.isEmpty()) {
                 sending = unfinished.getFirst();
+                sends++;
                 sent = producer.send(started.processed(sending));
             }
         }
@@ -261,7 +263,7 @@ class RebalanceSequencesIT {
             if (mistake == Mistake.POLLS_WHILE_RETRYING) {
                 return;
             }
-            sentAtRevocation = consumer.assignment().size() > partitions.size() ? sent : null;
+            sendsAtRevocation = consumer.assignment().size() > partitions.size() ? sends : 0;
             Predicate<ConsumerRecord<String, String>> isRevoked =
                     record -> partitions.contains(new TopicPartition(record.topic(), record.partition()));
             finished.removeIf(isRevoked);
@@ -282,7 +284,7 @@ class RebalanceSequencesIT {
             }
             if (mistake == Mistake.SKIPS_A_RETURNED_PARTITION
                     && sent != null
-                    && sent.equals(sentAtRevocation)
+                    && sends == sendsAtRevocation
                     && !partitions.isEmpty()) {
                 consumer.seekToEnd(partitions);
             }
