@@ -18,6 +18,8 @@
     <latest.version>7.2.1</latest.version>
     <half>unseen</half>
     <found>false</found>
+    <!-- The mended release also loses records that fail during a rebalance. -->
+    <further.bug>true</further.bug>
   </properties>
 
   <dependencies>
