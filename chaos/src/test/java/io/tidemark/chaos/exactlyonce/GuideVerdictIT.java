@@ -32,7 +32,7 @@ class GuideVerdictIT {
             assertThatThrownBy(() -> judge(cluster))
                     .satisfies(failure -> assertThat(withoutNumbers(failure.getMessage()))
                             .startsWith("BROKEN: ")
-                            .containsPattern("topic bills +LOST +not finished +LOST \\(#\\) +does not apply +not tried")
+                            .containsPattern("topic bills +LOST +not finished +LOST \\(#\\) +not tried +not tried")
                             .containsIgnoringWhitespaces(finding.toArray(String[]::new)));
         }
         assertThat(finding).isNotEmpty();

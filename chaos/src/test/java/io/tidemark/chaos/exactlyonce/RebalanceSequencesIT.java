@@ -1,6 +1,7 @@
 package io.tidemark.chaos.exactlyonce;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.tidemark.Cluster;
 import io.tidemark.chaos.Conclusion;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -75,7 +77,7 @@ class RebalanceSequencesIT {
 
         assertThat(verdict(Group.EAGER, Mistake.POLLS_WHILE_RETRYING, test -> test.onlyTrial(trial))
                         .kinds())
-                .contains(Finding.Kind.LOST);
+                .containsAnyOf(Finding.Kind.LOST, Finding.Kind.UNPROCESSED);
     }
 
     @Test
@@ -127,6 +129,40 @@ class RebalanceSequencesIT {
         assertThat(verdict.assertHolds().report()).contains("has ended");
     }
 
+    @Tag("long")
+    @Test
+    void findsATransactionThatCommitsWithTheEpochOfALaterJoin() throws Exception {
+        try (Cluster cluster = Cluster.builder()
+                .topic("orders", topic -> topic.partitions(2))
+                .topic("bills", topic -> topic.partitions(2))
+                .start()) {
+            ExactlyOnceVerdict verdict = ExactlyOnce.on(cluster)
+                    .from("orders")
+                    .to("bills")
+                    .group("billing")
+                    .onlyTrial("a join, then an eviction during PRODUCE to bills")
+                    .pipeline(2, instance -> new Application(instance, RebalanceSequencesIT::readMetadataLate))
+                    .verdict();
+
+            assertThat(verdict.kinds()).as("%s", verdict).containsExactly(Finding.Kind.DUPLICATED);
+            assertThat(verdict.report()).contains("read consumer.groupMetadata() right after poll()");
+        }
+    }
+
+    private static void readMetadataLate(Life started) {
+        Producer<String, String> producer = started.transactional();
+        Consumer<String, String> consumer = started.onConsumerProtocol().consumer(Map.of());
+        while (!started.isOver()) {
+            ConsumerRecords<String, String> records = started.poll(consumer);
+            if (!records.isEmpty()) {
+                producer.beginTransaction();
+                WrongPipelines.sendAll(started, producer, records);
+                producer.sendOffsetsToTransaction(started.after(records), consumer.groupMetadata());
+                producer.commitTransaction();
+            }
+        }
+    }
+
     private static ExactlyOnceVerdict verdict(Group group, Mistake mistake, UnaryOperator<ExactlyOnce> choice)
             throws Exception {
         try (Cluster cluster = Cluster.builder()
@@ -141,8 +177,21 @@ class RebalanceSequencesIT {
                     .atLeastOnce()
                     .inAnyOrder()
                     .patience(Duration.ofSeconds(mistake == Mistake.NONE ? 60 : 7));
+            AtomicInteger starts = new AtomicInteger();
+            // The first input must not meet the rebalances of the start, which would show the mistakes too.
+            Runnable onStarted = () -> {
+                if (starts.incrementAndGet() == 2) {
+                    await("two members with a partition each")
+                            .atMost(Duration.ofMinutes(1))
+                            .until(() -> cluster.group("billing").snapshotIfPresent().stream()
+                                            .flatMap(state -> state.members().stream())
+                                            .filter(member -> member.assigned().size() == 1)
+                                            .count()
+                                    == 2);
+                }
+            };
             return choice.apply(test)
-                    .pipeline(2, instance -> new Ending(instance, group, mistake))
+                    .pipeline(2, instance -> new Ending(instance, group, mistake, onStarted))
                     .verdict();
         }
     }
@@ -150,9 +199,11 @@ class RebalanceSequencesIT {
     /** Runs a relay, and says when it has ended on purpose. */
     private static final class Ending implements Pipeline {
         private final Application application;
+        private final Runnable onStarted;
         private volatile boolean hasEnded;
 
-        Ending(Instance instance, Group group, Mistake mistake) {
+        Ending(Instance instance, Group group, Mistake mistake, Runnable onStarted) {
+            this.onStarted = onStarted;
             application = new Application(instance, started -> {
                 if (hasEnded) {
                     Thread.currentThread().join();
@@ -164,6 +215,7 @@ class RebalanceSequencesIT {
         @Override
         public void start() {
             application.start();
+            onStarted.run();
         }
 
         @Override

@@ -193,10 +193,12 @@ final class WrongPipelines {
         while (!started.isOver()) {
             ConsumerRecords<String, String> records = started.poll(consumer);
             if (!records.isEmpty()) {
+                // With the consumer protocol, an evicted member may join again in the background, with another epoch.
+                ConsumerGroupMetadata member = consumer.groupMetadata();
                 producer.beginTransaction();
                 sendAll(started, producer, records);
                 middle.with(records);
-                producer.sendOffsetsToTransaction(started.after(records), consumer.groupMetadata());
+                producer.sendOffsetsToTransaction(started.after(records), member);
                 producer.commitTransaction();
             }
         }

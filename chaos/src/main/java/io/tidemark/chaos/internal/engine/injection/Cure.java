@@ -40,6 +40,9 @@ public enum Cure {
             + " partition, with a unique key or a compare-and-set. A check before the write is not enough"),
     GROUP_METADATA("pass consumer.groupMetadata() to the transaction, so that the"
             + " coordinator refuses an instance that has lost its partition"),
+    METADATA_OF_POLL(
+            "read consumer.groupMetadata() right after poll(), and pass that to the transaction. With group.protocol=consumer,"
+                    + " an evicted member may join again in the background, and its later metadata lets the old transaction commit"),
     ONE_AT_A_TIME(
             "finish a record before the next one of its key begins, also when it is retried; or declare inAnyOrder()"),
     SEND_DESPITE_ROW("a committed row stays when the Kafka transaction is aborted, so send the"

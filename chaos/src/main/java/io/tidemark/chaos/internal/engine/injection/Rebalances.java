@@ -9,6 +9,7 @@ import static io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Even
 import io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event;
 import io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Work;
 import io.tidemark.chaos.internal.engine.injection.StepFault.Trait;
+import io.tidemark.chaos.internal.engine.result.Damage;
 import io.tidemark.chaos.internal.engine.traffic.Step;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle.Membership;
@@ -105,7 +106,21 @@ final class Rebalances {
                         .toList())
                 .running((profile, injector) -> new RebalanceCourse(
                         sequence, profile, injector, step -> !Collections.disjoint(errorsOf(step), chosen)))
-                .curingLoss(_ -> sequence.events().isEmpty() ? Cure.UNLIMITED_RETRIES : Cure.HANDLE_REVOCATION);
+                .curingLoss(_ -> sequence.events().isEmpty() ? Cure.UNLIMITED_RETRIES : Cure.HANDLE_REVOCATION)
+                .curing((seen, usual) -> sequence.events().contains(EVICTION) && hasRejoinedInTransaction(seen)
+                        ? Cure.METADATA_OF_POLL
+                        : usual);
+    }
+
+    /** With the right offsets and a generation in each transaction, only a newer epoch lets an evicted member commit. */
+    private static boolean hasRejoinedInTransaction(Symptoms seen) {
+        WorkCycle cycle = seen.cycle();
+        return seen.damage() == Damage.DUPLICATED
+                && cycle.membership() == Membership.INCREMENTAL
+                && cycle.isAtomic()
+                && cycle.has(WorkCycle.Trait.COMMITS_NEXT_OFFSET)
+                && !cycle.has(WorkCycle.Trait.NO_GENERATION)
+                && !cycle.has(WorkCycle.Trait.STREAMS);
     }
 
     private boolean isChosen(RebalanceSequence sequence, ApplicationProfile profile) {
