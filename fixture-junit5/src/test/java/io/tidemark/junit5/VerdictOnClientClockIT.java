@@ -34,6 +34,7 @@ class VerdictOnClientClockIT {
         assertThat(verdict(cluster, Map.of()).kinds()).containsExactly(Finding.Kind.LOST);
     }
 
+    @Tag("long")
     @Test
     @ClientClock
     void aProducerThatNeverGivesUpIsCorrect(Cluster cluster) throws Exception {

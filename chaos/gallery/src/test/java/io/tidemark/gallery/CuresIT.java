@@ -103,6 +103,7 @@ class CuresIT {
             case NEXT_OFFSET -> new Patient(Pair.OFF_BY_ONE);
             case READ_COMMITTED -> new Patient(Pair.READ_UNCOMMITTED);
 
+            case METADATA_OF_POLL -> throw new AssertionError("RebalanceSequencesIT in chaos tests " + cure);
             case READ_COMMITTED_LATER -> throw new AssertionError("PromisesIT has the chain for " + cure);
             case ACKS_AND_RESULTS -> new Patient(Pair.ACKS_ZERO).at("a failed PRODUCE to bills");
             case IDEMPOTENCY_HEADER -> new Patient(Pair.FRESH_IDEMPOTENCY_KEY).undescribed();
@@ -146,7 +147,9 @@ class CuresIT {
 
     static Stream<Cure> cures() {
         return Stream.of(Cure.values())
-                .filter(cure -> cure != Cure.READ_COMMITTED_LATER && isChosen(cure, patientOf(cure)));
+                .filter(cure -> cure != Cure.READ_COMMITTED_LATER
+                        && cure != Cure.METADATA_OF_POLL
+                        && isChosen(cure, patientOf(cure)));
     }
 
     private static boolean isChosen(Cure cure, Patient patient) {

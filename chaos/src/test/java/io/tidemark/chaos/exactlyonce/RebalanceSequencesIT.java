@@ -80,6 +80,7 @@ class RebalanceSequencesIT {
                 .containsAnyOf(Finding.Kind.LOST, Finding.Kind.UNPROCESSED);
     }
 
+    @Tag("long")
     @Test
     void findsAKeptPartitionThatStaysPaused() throws Exception {
         String first = "a join with records of the first partition during PRODUCE to bills";

@@ -9,6 +9,7 @@ import io.tidemark.chaos.Chaos;
 import io.tidemark.chaos.Conclusion;
 import io.tidemark.chaos.exactlyonce.Application.Body;
 import io.tidemark.chaos.exactlyonce.RightPipelines.Sink;
+import io.tidemark.requests.ClientFault;
 import io.tidemark.requests.RequestFault;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +62,8 @@ class RightPipelinesIT {
     void plainTransactionalLoop() throws Exception {
         int kills = acquit(
                 2,
-                name -> check(name).to(name + "-out"),
+                // The next test has the 10 s of the outage.
+                name -> check(name).to(name + "-out").without(ClientFault.BROKER_OUTAGE),
                 RightPipelines.plainTransactionalLoop(),
                 this::injectAllFaults);
 
