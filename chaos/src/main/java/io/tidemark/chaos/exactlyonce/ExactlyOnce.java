@@ -30,7 +30,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -106,7 +105,6 @@ public final class ExactlyOnce {
     private SourceCalls.@Nullable Source source;
 
     private final Set<ClientFault> faults = StepFaults.byDefault();
-    private final Set<ClientFault> leftOut = EnumSet.noneOf(ClientFault.class);
     private boolean allowsCrashes = true;
     private String firstTrial = "";
     private String lastTrial = "";
@@ -511,14 +509,12 @@ public final class ExactlyOnce {
     /** Adds kinds of faults that not every application promises to survive, such as {@link ClientFault#DUPLICATE_INPUT}. */
     public ExactlyOnce with(ClientFault... kinds) {
         faults.addAll(List.of(kinds));
-        leftOut.removeAll(List.of(kinds));
         return this;
     }
 
     /** Leaves kinds of faults out. The report lists them as not tried. Without {@code KILL}, no other fault ends in a kill. */
     public ExactlyOnce without(ClientFault... kinds) {
         faults.removeAll(List.of(kinds));
-        leftOut.addAll(List.of(kinds));
         allowsCrashes &= !List.of(kinds).contains(ClientFault.KILL);
         return this;
     }
@@ -975,8 +971,7 @@ public final class ExactlyOnce {
                         : inputRecords,
                 preparation,
                 source,
-                new FaultSelection(
-                        Set.copyOf(faults), kills, firstTrial, lastTrial, stopsAtFinding, Set.copyOf(leftOut)),
+                new FaultSelection(Set.copyOf(faults), kills, firstTrial, lastTrial, stopsAtFinding),
                 new Instances.Setup(seed, patience, hasSink, source != null, allowsCrashes),
                 List.copyOf(stages),
                 new Policy(allowed));

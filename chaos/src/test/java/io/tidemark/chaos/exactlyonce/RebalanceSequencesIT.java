@@ -62,7 +62,8 @@ class RebalanceSequencesIT {
     @ParameterizedTest
     @EnumSource
     void aCorrectRelaySurvivesEachSequence(Group group) throws Exception {
-        ExactlyOnceVerdict verdict = verdict(group, Mistake.NONE, test -> test.only(ClientFault.REBALANCE));
+        ExactlyOnceVerdict verdict =
+                verdict(group, Mistake.NONE, test -> test.only(ClientFault.REBALANCE, ClientFault.FAILED_SEND));
 
         assertThat(verdict.assertHolds().result().trials())
                 .filteredOn(trial -> trial.story().contains(" met "))
@@ -101,9 +102,7 @@ class RebalanceSequencesIT {
     @Test
     void tellsAFindingByTheShortestSequence() throws Exception {
         ExactlyOnceVerdict verdict = verdict(
-                Group.COOPERATIVE,
-                Mistake.SKIPS_A_RETURNED_PARTITION,
-                test -> test.only(ClientFault.REBALANCE).without(ClientFault.FAILED_SEND));
+                Group.COOPERATIVE, Mistake.SKIPS_A_RETURNED_PARTITION, test -> test.only(ClientFault.REBALANCE));
 
         assertThat(verdict.report())
                 .contains("appeared after: instance 0 met a join, then a leave during send to bills")

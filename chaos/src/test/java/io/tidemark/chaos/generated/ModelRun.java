@@ -40,7 +40,7 @@ final class ModelRun {
 
     private ModelRun(Design design, Application form, boolean isDescribed, Policy policy, Progress progress) {
         FaultSelection selection =
-                new FaultSelection(design.faults(), OptionalInt.empty(), "", "", design.seed() % ONE_IN != 1, Set.of());
+                new FaultSelection(design.faults(), OptionalInt.empty(), "", "", design.seed() % ONE_IN != 1);
         List<OutputCheck> checks = new ArrayList<>();
         this.design = design;
         this.subject = new ModelSubject(form, design.seed(), Rounds.ofSeed(design.seed()), isDescribed);

@@ -19,7 +19,6 @@ import io.tidemark.requests.ClientFault;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -72,13 +71,11 @@ final class BrokerOutage implements Course {
         }
     }
 
-    /** @param leftOut the kinds of faults that the test has named in {@code without}. A send that is given up is a failed one */
-    static Stream<StepFault> faults(Set<ClientFault> leftOut) {
+    static Stream<StepFault> faults() {
         return Stream.of(Kind.values())
                 .map(kind -> fault(kind)
-                        .at((profile, steps) -> steps.filter(step -> kind == Kind.AT_COMMIT
-                                        ? isAwaited(step, profile.cycle())
-                                        : step.isInTransaction() || !leftOut.contains(ClientFault.FAILED_SEND))
+                        .at((profile, steps) -> steps.filter(
+                                        step -> kind != Kind.AT_COMMIT || isAwaited(step, profile.cycle()))
                                 .limit(1)));
     }
 

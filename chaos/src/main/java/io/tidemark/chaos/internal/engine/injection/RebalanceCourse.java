@@ -9,14 +9,13 @@ import io.tidemark.chaos.internal.engine.traffic.Step;
 import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle.Membership;
-import io.tidemark.chaos.internal.proxy.BackOffClock;
 import io.tidemark.chaos.internal.proxy.Gateways;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,16 +28,9 @@ final class RebalanceCourse implements Course {
     private final Gateways gateways;
     private final Membership membership;
     private final List<GatedMember> members;
-    private final Predicate<Step> hasChosenErrors;
     private volatile @Nullable WorkState state;
 
-    /** @param hasChosenErrors accepts the steps whose errors the test has chosen as faults of their own */
-    RebalanceCourse(
-            RebalanceSequence sequence,
-            ApplicationProfile profile,
-            FaultInjector injector,
-            Predicate<Step> hasChosenErrors) {
-        this.hasChosenErrors = hasChosenErrors;
+    RebalanceCourse(RebalanceSequence sequence, ApplicationProfile profile, FaultInjector injector) {
         this.sequence = sequence;
         this.injector = injector;
         this.gateways = injector.traffic.gateways();
@@ -108,25 +100,6 @@ final class RebalanceCourse implements Course {
         if (work == null) {
             throw new CannotInject("an instance was restarted before the application came to this step");
         }
-        try {
-            return play(work, hit);
-        } finally {
-            if (sequence.work() == Work.FAILING && !hasChosenErrors.test(hit.step())) {
-                restartIfStalled(work);
-            }
-        }
-    }
-
-    /** A test that has chosen only rebalances does not promise that its application goes on after an error. A loss still shows. */
-    private void restartIfStalled(WorkState work) {
-        injector.traffic.healAll();
-        injector.traffic.gateways().backOffs().ifPresent(BackOffClock::endOutage);
-        if (!work.await(Timing.REBALANCE, injector.workload::isAllOut)) {
-            injector.instances.restartSilent(started -> started.gateway() == work.member.activity.gateway());
-        }
-    }
-
-    private String play(WorkState work, TriggeredRequest hit) {
         GatedMember member = work.member;
         List<String> played = new ArrayList<>();
         boolean isLate = false;
@@ -142,7 +115,16 @@ final class RebalanceCourse implements Course {
             }
             BooleanSupplier isOver = start(event, member, hit, isLate);
             isLate = event == Event.LATE_REQUEST;
-            work.keepUntil(isOver);
+            AtomicBoolean wasOver = new AtomicBoolean();
+            work.keepUntil(() -> {
+                boolean isNow = isOver.getAsBoolean();
+                wasOver.compareAndSet(false, isNow);
+                return isNow;
+            });
+            if (!wasOver.get() && !work.hasEnded()) {
+                throw new CannotInject(
+                        "the group of instance " + hit.instance() + " did not complete " + event.noun + " in time");
+            }
             played.add(event.noun);
         }
         if (sequence.events().isEmpty()) {

@@ -14,7 +14,6 @@ import io.tidemark.chaos.internal.engine.traffic.Step;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle.Membership;
 import io.tidemark.requests.ClientFault;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,15 +50,13 @@ final class Rebalances {
 
     private final boolean triesAll;
     private final Set<ClientFault> chosen;
-    private final Set<ClientFault> leftOut;
     private final Map<List<Object>, Set<RebalanceSequence>> covers = new HashMap<>();
     private final Map<RebalanceSequence, StepFault> faults = new LinkedHashMap<>();
 
-    /** @param leftOut the kinds of faults that the test has named in {@code without} */
-    Rebalances(boolean triesAll, Set<ClientFault> chosen, Set<ClientFault> leftOut) {
+    /** @param chosen the kinds of faults that the test asks for */
+    Rebalances(boolean triesAll, Set<ClientFault> chosen) {
         this.chosen = chosen;
         this.triesAll = triesAll;
-        this.leftOut = leftOut;
         RebalanceSequence.all().forEach(sequence -> faults.put(sequence, faultOf(sequence)));
     }
 
@@ -104,8 +101,7 @@ final class Rebalances {
                         .filter(other -> other.getKey().isPartOf(sequence))
                         .map(Map.Entry::getValue)
                         .toList())
-                .running((profile, injector) -> new RebalanceCourse(
-                        sequence, profile, injector, step -> !Collections.disjoint(errorsOf(step), chosen)))
+                .running((profile, injector) -> new RebalanceCourse(sequence, profile, injector))
                 .curingLoss(_ -> sequence.events().isEmpty() ? Cure.UNLIMITED_RETRIES : Cure.HANDLE_REVOCATION)
                 .curing((seen, usual) -> sequence.events().contains(EVICTION) && hasRejoinedInTransaction(seen)
                         ? Cure.METADATA_OF_POLL
@@ -136,9 +132,9 @@ final class Rebalances {
                         .contains(sequence);
     }
 
-    /** A test that has left out the errors of a step does not get them during a rebalance either. */
+    /** A test that does not ask for the errors of a step does not get them during a rebalance either. */
     private boolean mayFail(Step step, WorkCycle cycle) {
-        return Collections.disjoint(errorsOf(step), leftOut) && !cycle.opaque().contains(step);
+        return chosen.containsAll(errorsOf(step)) && !cycle.opaque().contains(step);
     }
 
     private static Set<ClientFault> errorsOf(Step step) {

@@ -52,15 +52,14 @@ public final class StepFaults {
      * Returns the faults of a verdict, which has further ones that need more input than a test sends.
      *
      * @param triesAllRebalances true for all sequences of events in a group, instead of a fixed list
-     * @param leftOut the kinds that the test has named in {@code without}
+     * @param chosen the kinds that the test asks for
      */
-    public static List<StepFault> ofVerdict(
-            boolean triesAllRebalances, Set<ClientFault> chosen, Set<ClientFault> leftOut) {
+    public static List<StepFault> ofVerdict(boolean triesAllRebalances, Set<ClientFault> chosen) {
         return Stream.of(
                         all().stream(),
                         Stream.of(Backlogs.failedSend()),
-                        new Rebalances(triesAllRebalances, chosen, leftOut).faults(),
-                        BrokerOutage.faults(leftOut))
+                        new Rebalances(triesAllRebalances, chosen).faults(),
+                        BrokerOutage.faults())
                 .flatMap(faults -> faults)
                 .toList();
     }

@@ -11,15 +11,9 @@ import java.util.Set;
  * @param firstTrial the name of the first trial to run; empty for all trials
  * @param lastTrial the name of the last one
  * @param stopsAtFinding true if the run ends at its first finding
- * @param leftOut the kinds that the test has named in {@code without}. No other fault has them as a part
  */
 public record FaultSelection(
-        Set<ClientFault> kinds,
-        OptionalInt kills,
-        String firstTrial,
-        String lastTrial,
-        boolean stopsAtFinding,
-        Set<ClientFault> leftOut) {
+        Set<ClientFault> kinds, OptionalInt kills, String firstTrial, String lastTrial, boolean stopsAtFinding) {
     /** The name of the trial that needs no step, because it only sends input in an aborted transaction. */
     public static final String ABORTED_INPUT = "aborted input";
 
@@ -27,7 +21,7 @@ public record FaultSelection(
     public static final String SECOND_DELIVERY = "a second delivery";
 
     public FaultSelection(Set<ClientFault> kinds, OptionalInt kills, String firstTrial, String lastTrial) {
-        this(kinds, kills, firstTrial, lastTrial, false, Set.of());
+        this(kinds, kills, firstTrial, lastTrial, false);
     }
 
     /** Returns false if only the script kills and disturbs the application. */

@@ -61,8 +61,7 @@ public final class Trials implements TrialLoop.RunSequence {
                 run.terms.selection(),
                 StepFaults.ofVerdict(
                         BooleanSetting.parse(ALL_REBALANCES, System.getProperty(ALL_REBALANCES, "false")),
-                        run.terms.selection().kinds(),
-                        run.terms.selection().leftOut()));
+                        run.terms.selection().kinds()));
     }
 
     /** Runs the trials, when the undisturbed input has come out. Returns false if they have ended because output stays missing. */

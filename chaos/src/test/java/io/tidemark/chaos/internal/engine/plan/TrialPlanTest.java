@@ -38,7 +38,6 @@ class TrialPlanTest {
 
     private final Set<ClientFault> kinds = StepFaults.byDefault();
     private final Set<Step> opaque = new HashSet<>();
-    private final Set<ClientFault> leftOut = new HashSet<>();
     private final Coverage coverage = new Coverage();
     private OptionalInt kills = OptionalInt.empty();
     private String firstTrial = "";
@@ -99,11 +98,10 @@ class TrialPlanTest {
 
     @Test
     void errorsThatTheTestHasLeftOutAreNoPartOfOtherFaults() {
-        List<String> withErrors =
-                List.of("a join during a failing PRODUCE to bills", "an outage of the brokers at PRODUCE to bills");
+        List<String> withErrors = List.of("a join during a failing PRODUCE to bills");
         assertThat(trials(FETCH, SEND, COMMIT)).extracting(Trial::name).containsAll(withErrors);
 
-        leftOut.add(ClientFault.FAILED_SEND);
+        kinds.remove(ClientFault.FAILED_SEND);
 
         assertThat(trials(FETCH, SEND, COMMIT)).extracting(Trial::name).doesNotContainAnyElementsOf(withErrors);
     }
@@ -216,7 +214,7 @@ class TrialPlanTest {
         return new TrialPlan(
                 () -> List.of(new ApplicationProfile(cycle, List.of(0, 1), false, Set.of("bills"))),
                 new FaultSelection(kinds, kills, firstTrial.isEmpty() ? onlyTrial : firstTrial, onlyTrial),
-                StepFaults.ofVerdict(false, kinds, leftOut));
+                StepFaults.ofVerdict(false, kinds));
     }
 
     private List<Trial> trials(Step... steps) {
