@@ -112,6 +112,16 @@ public final class ClusterWork {
         return group.committed(topic, partition);
     }
 
+    /** Returns true if a group exists, and its coordinator says that it has no offset in a partition. Reads no other partition. */
+    public static boolean surelyLacksCommit(GroupHandle group, String topic, int partition) {
+        return group.surelyLacksCommit(topic, partition);
+    }
+
+    /** Returns what {@link #backlog} has for one partition; empty unless that partition and its commit alone decide it. */
+    public static OptionalLong lagBehindCommit(GroupHandle group, String topic, int partition) {
+        return group.lagBehindCommit(topic, partition);
+    }
+
     /** See {@link CoordinatorRequests#coordinatorEpoch}. */
     public static OptionalInt coordinatorEpoch(Cluster cluster, String topic, String id) {
         return CoordinatorRequests.coordinatorEpoch(cluster.members().view(topic, -1), topic, id);

@@ -1,5 +1,8 @@
 package io.tidemark;
 
+import io.tidemark.internal.support.text.RecordText;
+import io.tidemark.internal.observe.inspection.LostCommits;
+import io.tidemark.internal.observe.inspection.GroupInspection.Committed;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.InternalTopics;
@@ -92,7 +95,33 @@ public final class GroupHandle {
     }
 
     OptionalLong committed(String topic, int partition) {
-        return GroupInspection.committed(cluster.members(), settle(), groupId, topic, partition);
+        return commitOf(settle(), topic, partition).stream()
+                .mapToLong(Committed::offset)
+                .filter(offset -> offset >= 0)
+                .findFirst();
+    }
+
+    private Optional<Committed> commitOf(ClusterView settled, String topic, int partition) {
+        return GroupInspection.committed(cluster.members(), settled, groupId, topic, partition);
+    }
+
+    boolean surelyLacksCommit(String topic, int partition) {
+        ClusterView view = settle();
+        return commitOf(view, topic, partition).filter(commit -> commit.offset() < 0).isPresent()
+                && GroupInspection.isListed(cluster.members(), view, groupId);
+    }
+
+    OptionalLong lagBehindCommit(String topic, int partition) {
+        Committed commit = commitOf(settle(), topic, partition).orElse(null);
+        if (commit == null || commit.offset() < 0) {
+            return OptionalLong.empty();
+        }
+        String name = topic + "-" + partition;
+        ClusterView view = cluster.settling().await(Selection.partition(topic, partition));
+        PartitionState state = view.partitionNamed(name);
+        return state != null && ClusterView.hasLeaderInOffice(state) && LostCommits.isSurelyKept(cluster.members(), state, commit)
+                ? OptionalLong.of(lagFrom(view, name, commit.offset()))
+                : OptionalLong.empty();
     }
 
     /** Returns a view in which the load and the markers of the partition that stores the group are no longer under way. */
@@ -361,6 +390,6 @@ public final class GroupHandle {
 
     @Override
     public String toString() {
-        return "group " + groupId;
+        return "group " + RecordText.line(groupId);
     }
 }

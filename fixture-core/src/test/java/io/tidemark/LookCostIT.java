@@ -122,6 +122,25 @@ class LookCostIT {
     }
 
     @Test
+    void aClaimOnOnePartitionOfAGroupReadsNoOther() throws Exception {
+        commit(cluster.clients().admin(), "billing");
+        write(MANY);
+        GroupHandle billing = cluster.group("billing");
+
+        Cost ofLag = nodes.costOf(() -> assertThat(billing).hasLag("orders", 3, 1));
+        Cost ofNoCommit = nodes.costOf(() -> assertThat(billing).hasNotCommitted("bills", 0));
+
+        assertThat(List.of(ofLag, ofNoCommit)).allSatisfy(cost -> {
+            assertThat(cost.values()).isLessThan(MANY);
+            assertThat(cost.replicas()).isLessThan(MANY);
+        });
+        assertThatThrownBy(() -> assertThat(billing).hasLag("orders", 3, 0)).hasMessageContaining("but it was:\n  1");
+        assertThatThrownBy(() -> assertThat(billing).hasNotCommitted("orders", 3)).hasMessageContaining("but it was:\n  0");
+        assertThatThrownBy(() -> assertThat(cluster.group("biling")).hasNotCommitted("bills", 0))
+                .hasMessageContaining("there is no such group");
+    }
+
+    @Test
     void theBeanOfAPartitionReadsOnlyItsMetrics() throws Exception {
         MBeanServer beans = cluster.metrics().beans(1);
         ObjectName lag =

@@ -1,5 +1,7 @@
 package io.tidemark;
 
+import io.tidemark.assertions.GroupAssert;
+import java.util.Optional;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -82,6 +84,44 @@ class ShareGroupIT {
                         new InFlight(0, 0, RecordState.ACQUIRED, 1, "worker"),
                         new InFlight(1, 1, RecordState.ACKNOWLEDGED, 1, ""),
                         new InFlight(2, 2, RecordState.AVAILABLE, 1, ""));
+    }
+
+    @Test
+    void tellsHowEachFinishedRecordWasAcknowledged() throws Exception {
+        produce(3);
+        ShareConsumer<String, String> worker = join("worker");
+        List<ConsumerRecord<String, String>> jobs = poll(worker);
+        worker.acknowledge(jobs.get(0), AcknowledgeType.ACCEPT);
+        worker.acknowledge(jobs.get(1), AcknowledgeType.REJECT);
+        worker.acknowledge(jobs.get(2), AcknowledgeType.RELEASE);
+        worker.acknowledge(poll(worker).getFirst(), AcknowledgeType.ACCEPT);
+        worker.commitSync();
+
+        GroupAssert group = assertThat(cluster.group(groupId))
+                .hasStartOffset(topic, 0, 3)
+                .hasAccepted(topic, 0, 0)
+                .hasRejected(topic, 0, 1)
+                .hasReleased(topic, 0, 2)
+                .hasAccepted(topic, 0, 2)
+                .hasDeliveryCount(topic, 0, 0, 1)
+                .hasDeliveryCount(topic, 0, 2, 2);
+        assertThatThrownBy(() -> group.hasAccepted(topic, 0, 1))
+                .hasMessageContaining("delivered to worker\n  then rejected by worker\n");
+        assertThatThrownBy(() -> group.hasReleased(topic, 0, 3)).hasMessageContaining("not delivered");
+        assertThatThrownBy(() -> group.hasDeliveryCount(topic, 0, 2, 1)).hasMessageContaining("but it was:\n  2");
+    }
+
+    @Test
+    void anAcknowledgementAfterTheEndOfItsLockDoesNotCount() throws Exception {
+        produce(1);
+        ShareConsumer<String, String> worker = join("worker");
+        ConsumerRecord<String, String> job = poll(worker).getFirst();
+        cluster.groups().expireLocks(groupId);
+        worker.acknowledge(job, AcknowledgeType.ACCEPT);
+        assertThat(worker.commitSync().values()).allMatch(Optional::isPresent);
+
+        assertThatThrownBy(() -> assertThat(cluster.group(groupId)).hasAccepted(topic, 0, 0))
+                .hasMessageContaining("accepted by worker, which the broker has refused");
     }
 
     /** After a failover, the new leader knows nothing before a member reads from it. */

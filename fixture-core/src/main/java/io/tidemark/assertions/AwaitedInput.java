@@ -1,5 +1,9 @@
 package io.tidemark.assertions;
 
+import io.tidemark.internal.support.text.RecordText;
+import java.util.stream.Stream;
+import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import io.tidemark.ClusterWork;
 import io.tidemark.TopicHandle;
 import io.tidemark.assertions.Verdict.Met;
@@ -29,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 record AwaitedInput(List<String> topics, List<String> groups) {
     private static final Logger LOG = LoggerFactory.getLogger(AwaitedInput.class);
-    private static final String NAME_THE_GROUPS = "name the groups that count: whenProcessed(...).byGroups(...).";
+    private static final String NAME_THE_GROUPS = "name the groups that count: whenProcessed(...).byGroups(...), or isProcessedBy(...).";
 
     /** Longer than usual, because each check asks for the state of all groups, and counts the records that they have left. */
     private static final Duration INTERVAL = Duration.ofMillis(10);
@@ -135,6 +139,18 @@ record AwaitedInput(List<String> topics, List<String> groups) {
     }
 
     private static String textOf(List<Obstacle> obstacles, String separator) {
-        return obstacles.stream().map(Obstacle::text).distinct().collect(Collectors.joining(separator));
+        // Each kind shows, because a thousand partitions with lag must not hide the one client that holds a record.
+        return obstacles.stream()
+                .collect(Collectors.groupingBy(
+                        Obstacle::kind,
+                        LinkedHashMap::new,
+                        Collectors.mapping(obstacle -> RecordText.line(obstacle.text()), Collectors.toCollection(LinkedHashSet::new))))
+                .values()
+                .stream()
+                .flatMap(texts -> Stream.concat(
+                        texts.stream().limit(Difference.MOST_SHOWN),
+                        Stream.of("and " + (texts.size() - Difference.MOST_SHOWN) + " more like that")
+                                .filter(_ -> texts.size() > Difference.MOST_SHOWN)))
+                .collect(Collectors.joining(separator));
     }
 }

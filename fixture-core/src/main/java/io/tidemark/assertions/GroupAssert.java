@@ -1,5 +1,9 @@
 package io.tidemark.assertions;
 
+import io.tidemark.ClusterWork;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import io.tidemark.internal.nodes.account.ShareStep;
 import io.tidemark.Cluster;
 import io.tidemark.GroupHandle;
 import io.tidemark.assertions.GroupLag.Lag;
@@ -114,6 +118,9 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
         String name = topic + "-" + partition;
         isNotNull();
         MissingPartition.suspect("hasNotCommitted", actual.cluster().partition(topic, partition));
+        if (passesByOnePartition(() -> ClusterWork.surelyLacksCommit(actual, topic, partition))) {
+            return this;
+        }
         return check(
                 "committed offset of " + name,
                 "none",
@@ -204,6 +211,9 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
      */
     public GroupAssert hasLag(String topic, int partition, long records) {
         String name = topic + "-" + partition;
+        if (passesByOnePartition(() -> ClusterWork.lagBehindCommit(actual, topic, partition).equals(OptionalLong.of(records)))) {
+            return this;
+        }
         return checkLag("lag in " + name, records, name::equals, lag -> lag.by().getOrDefault(name, -1L));
     }
 
@@ -275,20 +285,44 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
     }
 
     /**
-     * Verifies how often a share group has received a record that it has not finished. After a record was released once
-     * and delivered again, {@code hasDeliveryCount("jobs", 0, 0, 2)} passes and {@code hasDeliveryCount("jobs", 0, 0, 1)}
-     * fails. Requires {@link Capability#SHARE_LOCKS}.
+     * Verifies how often a share group has received a record. After a record was released once and delivered again,
+     * {@code hasDeliveryCount("jobs", 0, 0, 2)} passes and {@code hasDeliveryCount("jobs", 0, 0, 1)} fails. For a finished record, it has
+     * the limit of {@link #hasAccepted}. Requires {@link Capability#SHARE_LOCKS}.
      */
     public GroupAssert hasDeliveryCount(String topic, int partition, long offset, int count) {
         requireLocks();
-        return checkDeliveries(
-                "delivery count of offset " + offset,
-                topic,
-                partition,
-                Integer.toString(count),
-                state -> state.inFlight(offset)
-                        .map(records -> Integer.toString(records.deliveryCount()))
-                        .orElse(offset < state.startOffset() ? "unknown, as the group has finished this record" : "0"));
+        SharedRecord record = new SharedRecord(actual, topic, partition, offset);
+        return check(record.subject(), record.delivered(count));
+    }
+
+    /**
+     * Verifies that a member of a share group has accepted a record, and that the broker has confirmed it. An acknowledgement that comes
+     * after the end of its lock does not count. Requires {@link Capability#REQUEST_FAULTS}.
+     *
+     * <p>Tidemark keeps the last 2,000 deliveries and acknowledgements of each member, each of which may cover many records. The assertion
+     * fails for an older record, and says so.
+     */
+    public GroupAssert hasAccepted(String topic, int partition, long offset) {
+        return checkAcknowledgement(new SharedRecord(actual, topic, partition, offset), ShareStep.Type.ACCEPTED);
+    }
+
+    /**
+     * Verifies like {@link #hasAccepted} that a member has released a record at least once, whatever has happened to it later. A lock that
+     * has expired is no release.
+     */
+    public GroupAssert hasReleased(String topic, int partition, long offset) {
+        return checkAcknowledgement(new SharedRecord(actual, topic, partition, offset), ShareStep.Type.RELEASED);
+    }
+
+    /** Verifies like {@link #hasAccepted} that a member has rejected a record. A record that was delivered too often is not rejected. */
+    public GroupAssert hasRejected(String topic, int partition, long offset) {
+        return checkAcknowledgement(new SharedRecord(actual, topic, partition, offset), ShareStep.Type.REJECTED);
+    }
+
+    private GroupAssert checkAcknowledgement(SharedRecord record, ShareStep.Type type) {
+        isNotNull();
+        require(Capability.REQUEST_FAULTS);
+        return check(record.subject(), record.acknowledgedAs(type));
     }
 
     /** Refuses a verdict on records of which Apache Kafka tells nothing until a member has finished or released them. */
@@ -356,6 +390,21 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
             by.values().forEach(partition -> text.append("\n  ").append(partition));
             return text.toString();
         }
+    }
+
+    /** Tries a claim without reading the whole group, because a test may check each of many partitions. A miss decides nothing. */
+    private boolean passesByOnePartition(BooleanSupplier holds) {
+        isNotNull();
+        if (patience() instanceof Throughout) {
+            return false;
+        }
+        Verdict verdict = Subject.of(actual, () -> Optional.of(holds.getAsBoolean()))
+                .judgedBy(new Expectation<>("", "", isHeld -> isHeld ? new Met() : new NotYet("")), null)
+                .verdict();
+        if (verdict instanceof Met) {
+            onUse.run();
+        }
+        return verdict instanceof Met;
     }
 
     private GroupAssert checkLag(String what, long records, Predicate<String> partitions, ToLongFunction<Lag> lagOf) {

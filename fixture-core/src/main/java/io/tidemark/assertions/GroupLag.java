@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import java.util.Comparator;
 import io.tidemark.ClusterWork;
 import io.tidemark.GroupHandle;
 import io.tidemark.assertions.Verdict.Met;
@@ -40,10 +41,10 @@ final class GroupLag {
                                     ? new Met()
                                     : new NotYet(
                                             (seen < 0 ? "unknown, as it does not read that partition" : seen)
-                                                    + ", by partition " + lag.by()
+                                                    + ", by partition {" + byPartition(lag) + "}"
                                                     + (lag.behindLostCommits().isEmpty()
                                                             ? ""
-                                                            : "; the commits in " + lag.behindLostCommits()
+                                                            : "; the commits in " + Difference.shown(lag.behindLostCommits())
                                                                     + " are for records that a truncation has removed or that never existed, so its consumer goes back"));
                         },
                         lag -> records == 0 ? adviceOn((Lag) lag) : "")
@@ -51,6 +52,13 @@ final class GroupLag {
                         ? new Mismatch.Uncommitted(
                                 new Mismatch.Absent(""), lag.state().groupId()::equals)
                         : null);
+    }
+
+    /** Lists the partitions with a lag first, if there are too many to show all. */
+    private static String byPartition(Lag lag) {
+        boolean isLong = lag.by().size() > Difference.MOST_SHOWN;
+        return Difference.joined(
+                lag.by().entrySet().stream().sorted(Comparator.comparing(each -> isLong && each.getValue() == 0)).toList(), ", ");
     }
 
     private static String adviceOn(Lag lag) {
@@ -61,13 +69,13 @@ final class GroupLag {
         if (withoutOffset.isEmpty() || lag.state().type().equals(GroupState.SHARE)) {
             return "";
         }
-        return "The group has never committed in " + withoutOffset
+        return "The group has never committed in " + Difference.shown(withoutOffset)
                 + ", so all records count there, also those that it has polled or skipped."
                 + "\nIf the consumer has read these records, call consumer.commitSync() before this assertion, or wait for its automatic commit with eventually()."
                 + (lag.state().committed().isEmpty()
                         ? ""
                         : "\nIf they wait on purpose, replace this assertion with hasLag(topic, partition, 0) for "
-                                + lag.state().committed().keySet() + ".");
+                                + Difference.shown(lag.state().committed().keySet()) + ".");
     }
 
     /** Returns the lag in those of the group's partitions whose names are accepted. */

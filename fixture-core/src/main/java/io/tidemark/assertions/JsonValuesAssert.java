@@ -1,5 +1,8 @@
 package io.tidemark.assertions;
 
+import io.tidemark.broker.text.JsonValue.JsonObject;
+import io.tidemark.broker.text.JsonValue.JsonArray;
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.assertions.RecordCheck.Claim;
 import io.tidemark.assertions.RecordReading.Unreadable;
 import io.tidemark.broker.text.JsonReader;
@@ -38,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A value that is not JSON fails the assertion at once, and the message has its partition, offset and bytes. Expected
  * text that is not JSON causes an {@link IllegalArgumentException}.
  */
-@ApiStatus.Experimental
+@ApiStatus.Stable
 public final class JsonValuesAssert {
     /** Estimates the memory of a field or element of an expected value, with its place in the index. */
     private static final int FIELD_BYTES = 280;
@@ -77,7 +80,7 @@ public final class JsonValuesAssert {
         List<JsonValue> expected = atLeastOne(json);
         JsonIndex index = new JsonIndex(expected, matching);
         return verify(
-                "with each of " + Difference.shown(expected), false, reading -> new TypedTally<>(name(), reading) {
+                "with each of ", expected, false, reading -> new TypedTally<>(name(), reading) {
                     private final JsonIndex.Search search = index.search();
 
                     @Override
@@ -104,7 +107,7 @@ public final class JsonValuesAssert {
     public JsonValuesAssert containsExactlyInAnyOrder(@Nullable String @Nullable ... json) {
         List<JsonValue> expected = parsed(json);
         JsonIndex index = new JsonIndex(expected, matching);
-        return verify("exactly " + Difference.shown(expected), true, reading -> new Exactly(reading, index));
+        return verify("exactly ", expected, true, reading -> new Exactly(reading, index));
     }
 
     private record Place(int partition, long offset) {
@@ -164,7 +167,7 @@ public final class JsonValuesAssert {
         List<JsonValue> unwanted = atLeastOne(json);
         JsonIndex index = new JsonIndex(unwanted, matching);
         return verify(
-                "without any of " + Difference.shown(unwanted), true, reading -> new TypedTally<>(name(), reading) {
+                "without any of ", unwanted, true, reading -> new TypedTally<>(name(), reading) {
                     private final JsonMiss found = new JsonMiss(name(), matching, List.of());
 
                     @Override
@@ -183,18 +186,31 @@ public final class JsonValuesAssert {
     }
 
     private JsonValuesAssert verify(
-            String expected, boolean isAboutAll, Function<RecordReading<Boolean, JsonValue>, Tally> tallies) {
+            String relation, List<JsonValue> given, boolean isAboutAll, Function<RecordReading<Boolean, JsonValue>, Tally> tallies) {
+        Set<String> names = new HashSet<>();
+        given.forEach(value -> addFieldNames(value, names));
         RecordCheck.verify(
                 topic,
-                () -> RecordReading.ofJson(topic.handle().cluster()),
+                () -> RecordReading.ofJson(topic.handle().cluster(), new WantedFields(names, false)),
                 new Claim<>(
                         "JSON values",
-                        expected
+ relation + Difference.shown(given)
                                 + (matching.ignoresExtraFields() ? ", ignoring extra fields" : "")
                                 + (matching.ignoresArrayOrder() ? ", ignoring the order in arrays" : ""),
                         isAboutAll,
                         reading -> logs -> logs.check(() -> tallies.apply(reading))));
         return this;
+    }
+
+    private static void addFieldNames(JsonValue value, Set<String> names) {
+        if (value instanceof JsonObject object) {
+            object.fields().forEach(field -> {
+                names.add(field.getKey());
+                addFieldNames(field.getValue(), names);
+            });
+        } else if (value instanceof JsonArray array) {
+            array.elements().forEach(element -> addFieldNames(element, names));
+        }
     }
 
     private String name() {

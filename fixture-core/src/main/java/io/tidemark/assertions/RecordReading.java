@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterWork;
 import io.tidemark.broker.text.JsonReader;
@@ -132,7 +133,7 @@ final class RecordReading<K, V> implements AutoCloseable {
         RegistryAccess access = RegistryAccess.of(cluster);
         return (topic, record, bytes) -> {
             String text = textOf(record, isKey);
-            JsonValue forms = formsOf(access, topic, record, isKey, text);
+            JsonValue forms = formsOf(access, topic, record, isKey, text, WantedFields.ALL);
             ObjectReading.Result result =
                     forms == null ? objects.read(text, mappers.writersOf(topic, record)) : objects.read(forms);
             Set<String> empty = objects.emptyFields(result);
@@ -144,11 +145,11 @@ final class RecordReading<K, V> implements AutoCloseable {
     }
 
     /** Reads the values as JSON, and no key. */
-    static RecordReading<Boolean, JsonValue> ofJson(Cluster cluster) {
+    static RecordReading<Boolean, JsonValue> ofJson(Cluster cluster, WantedFields wanted) {
         RegistryAccess access = RegistryAccess.of(cluster);
         PartReader values = (topic, record, bytes) -> {
             String text = textOf(record, false);
-            JsonValue forms = formsOf(access, topic, record, false, text);
+            JsonValue forms = formsOf(access, topic, record, false, text, wanted);
             return forms == null ? JsonReader.read(text) : forms;
         };
         return new RecordReading<>(
@@ -157,9 +158,9 @@ final class RecordReading<K, V> implements AutoCloseable {
 
     /** Returns null unless the data has a schema by which it means something else than its stored text. */
     private static @Nullable JsonValue formsOf(
-            RegistryAccess access, String topic, ReplicaRecord record, boolean isKey, String stored) {
+            RegistryAccess access, String topic, ReplicaRecord record, boolean isKey, String stored, WantedFields wanted) {
         String meant = access.registry()
-                .flatMap(registry -> registry.interpret(topic, record, isKey))
+                .flatMap(registry -> registry.interpret(topic, record, isKey, wanted))
                 .orElse(stored);
         try {
             return stored.equals(meant) ? null : JsonForms.both(JsonReader.read(stored), JsonReader.read(meant));

@@ -1,5 +1,8 @@
 package io.tidemark.assertions;
 
+import io.tidemark.internal.support.text.RecordText;
+import io.tidemark.internal.content.records.ReplicaRecords;
+import java.util.function.Function;
 import io.tidemark.RunningTests;
 import io.tidemark.internal.content.files.RecordScan;
 import io.tidemark.internal.observe.inspection.ReadableLog;
@@ -19,15 +22,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isolation says which records of transactions count
  * @param test the test since whose start they were appended; null for any time
+ * @param key the exact text of the key that they must have; null for any key
  * @param headers the headers that they must have
  */
-record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, List<Header> headers) {
-    static final RecordSelection DEFAULT = new RecordSelection(Isolation.ANY_OUTCOME, null, List.of());
+record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, @Nullable String key, List<Header> headers) {
+    static final RecordSelection DEFAULT = new RecordSelection(Isolation.ANY_OUTCOME, null, null, List.of());
 
     /** What to do about a topic with too many records. */
-    static final String REMEDY = "Select fewer with sinceTestBegan() or withHeader(name, value)";
+    static final String REMEDY = "Select fewer with sinceTestBegan(), withKey(key) or withHeader(name, value)";
 
-    private static final int MAX_OTHER_HEADERS = 5;
+    private static final int MAX_EXAMPLES = 5;
 
     /** The views of the records of transactions. */
     enum Isolation {
@@ -43,33 +47,43 @@ record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, Li
     }
 
     RecordSelection in(Isolation other) {
-        return new RecordSelection(other, test, headers);
+        return new RecordSelection(other, test, key, headers);
     }
 
     RecordSelection since(RunningTests.Test begun) {
-        return new RecordSelection(isolation, begun, headers);
+        return new RecordSelection(isolation, begun, key, headers);
+    }
+
+    RecordSelection withKey(String text) {
+        return new RecordSelection(isolation, test, text, headers);
     }
 
     RecordSelection with(Header header) {
         List<Header> all = new ArrayList<>(headers);
         all.add(header);
-        return new RecordSelection(isolation, test, List.copyOf(all));
+        return new RecordSelection(isolation, test, key, List.copyOf(all));
     }
 
     /** Returns true if it leaves out records that a consumer would read. */
     boolean isPartial() {
-        return test != null || !headers.isEmpty();
+        return test != null || isByContent();
+    }
+
+    /** Returns true if it selects by the key or by headers. */
+    boolean isByContent() {
+        return key != null || !headers.isEmpty();
     }
 
     /** Returns the words that follow the name of the topic in a message. */
     String suffix() {
-        return (headers.isEmpty() ? "" : " with the headers " + headers)
+        return (key == null ? "" : " with the key " + Difference.shortened(key))
+                + (headers.isEmpty() ? "" : " with the headers " + Difference.shown(headers))
                 + (test == null ? "" : " since the test began");
     }
 
     /** Selects the records of one log. */
     RecordScan in(ReadableLog log) {
-        RecordScan records = withHeaders(later(log));
+        RecordScan records = byContent(later(log));
         return isolation == Isolation.ANY_OUTCOME ? records.without(TransactionOutcome.ABORTED) : records;
     }
 
@@ -77,8 +91,12 @@ record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, Li
         return test == null ? log.records() : test.start().laterIn(log.state(), log.records());
     }
 
-    private RecordScan withHeaders(RecordScan records) {
-        return headers.isEmpty() ? records : records.where(this::hasHeaders);
+    private RecordScan byContent(RecordScan records) {
+        return isByContent() ? records.where(record -> hasKey(record) && hasHeaders(record)) : records;
+    }
+
+    private boolean hasKey(ReplicaRecord record) {
+        return key == null || key.equals(ReplicaRecords.exactKey(record));
     }
 
     private boolean hasHeaders(ReplicaRecord record) {
@@ -112,28 +130,34 @@ record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, Li
     }
 
     private String othersIn(List<ReadableLog> logs) {
-        if (headers.isEmpty()) {
-            return "";
-        }
-        Set<List<Header>> examples = new LinkedHashSet<>();
+        return (key == null
+                        ? ""
+                        : others(logs, "keys", record -> !hasKey(record), record -> RecordText.printed(ReplicaRecords.exactKey(record))))
+                + (headers.isEmpty()
+                        ? ""
+                        : others(logs, "headers", record -> hasKey(record) && !hasHeaders(record), ReplicaRecord::headers));
+    }
+
+    private String others(List<ReadableLog> logs, String what, Predicate<ReplicaRecord> differs, Function<ReplicaRecord, Object> part) {
+        Set<Object> examples = new LinkedHashSet<>();
         Predicate<ReplicaRecord> isOther = record -> {
-            boolean lacksOne = !hasHeaders(record);
-            if (lacksOne && examples.size() < MAX_OTHER_HEADERS) {
-                examples.add(record.headers());
+            boolean isLeftOut = differs.test(record);
+            if (isLeftOut && examples.size() < MAX_EXAMPLES) {
+                examples.add(part.apply(record));
             }
-            return lacksOne;
+            return isLeftOut;
         };
         long count = logs.stream()
                 .mapToLong(log -> later(log).where(isOther).count())
                 .sum();
-        return leftOut(count, "with other headers, such as " + Difference.joined(examples, " and ") + ".");
+        return leftOut(count, "with other " + what + ", such as " + Difference.joined(examples, " and ") + ".");
     }
 
     private String abortedIn(List<ReadableLog> logs) {
         long count = isolation != Isolation.ANY_OUTCOME
                 ? 0
                 : logs.stream()
-                        .mapToLong(log -> withHeaders(later(log))
+                        .mapToLong(log -> byContent(later(log))
                                 .without(TransactionOutcome.PLAIN)
                                 .without(TransactionOutcome.COMMITTED)
                                 .without(TransactionOutcome.OPEN)

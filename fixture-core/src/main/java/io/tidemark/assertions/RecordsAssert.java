@@ -1,5 +1,6 @@
 package io.tidemark.assertions;
 
+import org.jspecify.annotations.Nullable;
 import io.tidemark.assertions.RecordCheck.Claim;
 import io.tidemark.broker.types.ApiStatus;
 import java.util.Objects;
@@ -22,7 +23,7 @@ import org.assertj.core.api.ListAssert;
  *
  * // fails if the application writes a second bill before it has finished its work
  * assertThat(cluster.topic("bills")).whenProcessed("orders").records(String.class, Bill.class)
- *         .satisfy(bills -> bills.extracting(TypedRecord::key).containsExactly("order-1"));
+ *         .hasValues(new Bill("order-1", 30));
  * }</pre>
  *
  * <p>A record that cannot be deserialized fails the assertion at once, and the message has its partition, offset and bytes.
@@ -30,7 +31,7 @@ import org.assertj.core.api.ListAssert;
  * @param <K> the type of the keys
  * @param <V> the type of the values
  */
-@ApiStatus.Experimental
+@ApiStatus.Stable
 public final class RecordsAssert<K, V> {
     private static final int MAX_MESSAGE_CHARS = 4_000;
 
@@ -77,6 +78,36 @@ public final class RecordsAssert<K, V> {
                 "a list that passes the given assertions",
                 true,
                 opened -> new AllRecords<>(opened, assertions)));
+    }
+
+    /**
+     * Verifies the values of all records, in any order. They are compared with {@code equals}, and arrays of bytes by their content. A
+     * null matches a tombstone. With {@code eventually()}, this must still hold when the applications have finished, as in {@link #satisfy}.
+     *
+     * @throws IllegalArgumentException if the class of a value has no {@code equals} and {@code hashCode} of its own
+     */
+    @SafeVarargs
+    @SuppressWarnings("varargs") // The array is only read.
+    public final RecordsAssert<K, V> hasValues(@Nullable V @Nullable ... values) {
+        return verifyValues(values, false);
+    }
+
+    /**
+     * Verifies the values of all records like {@link #hasValues}, but in this order. It fails if the records are in several partitions,
+     * between which Kafka keeps no order. To select records that have an order, use {@link TopicAssert#withKey}.
+     */
+    @SafeVarargs
+    @SuppressWarnings("varargs") // The array is only read.
+    public final RecordsAssert<K, V> hasValuesInOrder(@Nullable V @Nullable ... values) {
+        return verifyValues(values, true);
+    }
+
+    private RecordsAssert<K, V> verifyValues(@Nullable Object @Nullable [] values, boolean isOrdered) {
+        topic.onUse.run();
+        TypedValues expected = new TypedValues(values, isOrdered);
+        String name = topic.handle().name();
+        return verify(new Claim<>(
+                "values", expected.toString(), true, opened -> logs -> logs.check(() -> expected.tally(name, opened))));
     }
 
     private RecordsAssert<K, V> verify(Claim<K, V> claim) {

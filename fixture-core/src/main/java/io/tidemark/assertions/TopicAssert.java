@@ -88,8 +88,8 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
 
     /**
      * Makes each of the following assertions wait for proof that the application has processed its input, and then check the
-     * topic once. Use it for "nothing was sent" and for "exactly these records". It does not wait by itself: to wait only, let
-     * {@link #exists()} follow it.
+     * topic once. Use it for "nothing was sent" and for "exactly these records". It does not wait by itself: to wait only, use
+     * {@link #isProcessed()}.
      *
      * <pre>{@code
      * producer.send(new ProducerRecord<>("orders", "order-2", "cancelled"));
@@ -181,6 +181,27 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
         return of(selection, new AwaitedInput(input.topics(), List.copyOf(groups)));
     }
 
+    /**
+     * Waits for the proof of {@link #whenProcessed} that the application has processed the records of this topic. Use it before you check
+     * something else than Kafka, such as a database.
+     *
+     * <pre>{@code
+     * assertThat(cluster.topic("orders")).isProcessed();
+     * }</pre>
+     */
+    public TopicAssert isProcessed() {
+        isNotNull();
+        whenProcessed(actual.name()).exists();
+        return this;
+    }
+
+    /** Waits like {@link #isProcessed()}, but only for the named groups, as {@link #byGroups} does. */
+    public TopicAssert isProcessedBy(String groupId, String... moreGroupIds) {
+        isNotNull();
+        whenProcessed(actual.name()).byGroups(groupId, moreGroupIds).exists();
+        return this;
+    }
+
     @Override
     boolean awaitsProof() {
         return input != null;
@@ -263,6 +284,26 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
     public TopicAssert withHeader(String name, String value) {
         return of(selection.with(new ReplicaRecord.Header(
                 Objects.requireNonNull(name, "name"), value.getBytes(StandardCharsets.UTF_8))));
+    }
+
+    /**
+     * Makes the following assertions check only the records with this key. The key is UTF-8 text, or the JSON of a key that has a schema
+     * in the cluster's registry.
+     *
+     * <pre>{@code
+     * // fails if this order has no bill, or two
+     * assertThat(cluster.topic("bills")).withKey("order-1").hasRecords(1);
+     * }</pre>
+     *
+     * @throws IllegalStateException if the chain has selected a key already
+     */
+    public TopicAssert withKey(String key) {
+        if (selection.key() != null) {
+            onUse.run();
+            throw new IllegalStateException("A record has only one key, so withKey(...) cannot follow withKey(...)."
+                    + " Begin a new assertion for each key");
+        }
+        return of(selection.withKey(Objects.requireNonNull(key, "key")));
     }
 
     private TopicAssert of(RecordSelection selected) {
@@ -473,10 +514,10 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
 
     private LoadClaims<TopicAssert> load() {
         isNotNull();
-        if (!selection.headers().isEmpty() || selection.isolation() == Isolation.READ_UNCOMMITTED) {
+        if (selection.isByContent() || selection.isolation() == Isolation.READ_UNCOMMITTED) {
             onUse.run();
             throw new IllegalStateException("Assertions on offsets and stalls cover the whole topic " + actual.name()
-                    + ". Remove withHeader(...) and readUncommitted() before them");
+                    + ". Remove withKey(...), withHeader(...) and readUncommitted() before them");
         }
         return new LoadClaims<>(this, partitions());
     }

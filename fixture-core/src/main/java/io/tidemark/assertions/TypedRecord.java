@@ -24,7 +24,7 @@ import org.jspecify.annotations.NullUnmarked;
  * @param value the value, or null for a tombstone
  * @param headers all headers in order, with their bytes
  */
-@ApiStatus.Experimental
+@ApiStatus.Stable
 @NullUnmarked // As with Kafka's ConsumerRecord, a test that expects a value should not have to check for null.
 public record TypedRecord<K, V>(int partition, long offset, Instant timestamp, K key, V value, List<Header> headers) {
     public TypedRecord {

@@ -17,7 +17,7 @@ import org.apache.kafka.common.serialization.Deserializer;
  * @param <K> the type of the keys
  * @param <V> the type of the values
  */
-@ApiStatus.Experimental
+@ApiStatus.Stable
 public final class RecordDeserializer<K, V> {
     final Deserializer<K> key;
     final Deserializer<V> value;

@@ -50,6 +50,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterSettings.class);
 
     private final List<TopicSpec> topics = new ArrayList<>();
+    private final SortedMap<String, SortedMap<String, String>> groupConfigs = new TreeMap<>();
     private final List<AclSpec> acls = new ArrayList<>();
     private final GivenConfigs given = new GivenConfigs();
     private final Map<String, String> config = given.values();
@@ -264,6 +265,21 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     }
 
     /**
+     * Sets a config of a group, as {@code Admin.incrementalAlterConfigs} does. The group has it from the start, and after each reset.
+     *
+     * <pre>{@code
+     * Cluster.builder().groupConfig("workers", "share.isolation.level", "read_committed")
+     * }</pre>
+     */
+    public B groupConfig(String groupId, String key, String value) {
+        if (groupId.isEmpty()) {
+            throw new IllegalArgumentException("Config [" + key + "] needs the id of its group");
+        }
+        groupConfigs.computeIfAbsent(groupId, _ -> new TreeMap<>()).put(key, Objects.requireNonNull(value, key));
+        return self();
+    }
+
+    /**
      * Sets how clients connect and log in. The default is {@link Security#NONE}. Clients of {@link Cluster#clients()}
      * are configured accordingly; {@link Cluster#clientConfig()} returns the settings for other clients.
      *
@@ -415,7 +431,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
                         ? ""
                         : ", security " + security + " for " + users.keySet() + " with passwords #" + users.hashCode())
                 + (features.isEmpty() ? "" : ", features " + features)
-                + (acls.isEmpty() ? "" : ", ACLs " + acls)
+                + (acls.isEmpty() ? "" : ", ACLs " + acls) + (groupConfigs.isEmpty() ? "" : ", groups " + groupConfigs)
                 + ", topics " + topics + ", folder " + directory + (source == null ? "" : " from " + source)
                 + (keepFiles ? " kept" : "") + ", start within "
                 + startTimeout + ", nodes " + backend
@@ -444,6 +460,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
         present.put("racks", !racks.isEmpty());
         present.put("security", security != Security.NONE || !users.isEmpty());
         present.put("allow", !acls.isEmpty());
+        present.put("groups " + groupConfigs.keySet(), !groupConfigs.isEmpty());
         present.put("combined", combined);
         present.put("from", source != null);
         present.put("keepFiles", keepFiles);
@@ -487,7 +504,8 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
                 nodes.controllers(),
                 nodes.combined(),
                 allTopics(),
-                acls,
+ groupConfigs,
+ acls,
                 all,
                 onHost.keySet(),
                 allListeners,

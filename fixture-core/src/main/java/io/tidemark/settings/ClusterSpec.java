@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param controllers the number of controllers, which are the voters of the metadata quorum
  * @param combined true if the first brokers are also the controllers, false if controllers are separate nodes
  * @param topics the topics to create before the cluster is considered ready
+ * @param groupConfigs the configs to set for each group before the cluster is considered ready
  * @param acls the ACLs to create before the cluster is considered ready
  * @param config the configs of every node; those of ids, listeners and folders describe the first broker
  * @param declaredConfigs the names of those configs that the test has set; the others are the fixture's defaults
@@ -54,6 +55,7 @@ public record ClusterSpec(
         int controllers,
         boolean combined,
         List<TopicSpec> topics,
+        Map<String, SortedMap<String, String>> groupConfigs,
         List<AclSpec> acls,
         SortedMap<String, String> config,
         Set<String> declaredConfigs,
@@ -73,6 +75,7 @@ public record ClusterSpec(
 
     public ClusterSpec {
         topics = List.copyOf(topics);
+        groupConfigs = Map.copyOf(groupConfigs);
         acls = List.copyOf(acls);
         listeners = Collections.unmodifiableSortedMap(new TreeMap<>(listeners));
         racks = List.copyOf(racks);

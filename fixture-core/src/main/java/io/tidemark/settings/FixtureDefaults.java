@@ -63,6 +63,8 @@ public final class FixtureDefaults {
         values.put("tidemark.controller.quorum.early.election.enable", "true");
         // A partition without a leader gets one soon after its topic allows unclean elections.
         values.put("unclean.leader.election.interval.ms", "1000");
+        // A closed segment is compacted soon.
+        values.put("log.cleaner.backoff.ms", "200");
         // A follower soon retries when the new leader is not ready yet.
         values.put("replica.fetch.backoff.ms", "20");
         // The evidence and recordings read the metadata log from its start, also after a test has let weeks pass.

@@ -12,7 +12,7 @@ import java.util.Set;
  * Set<Incident> crashes = Incident.parse("unreplicated,unanswered");
  * }</pre>
  */
-@ApiStatus.Experimental
+@ApiStatus.Stable
 public enum Incident {
     /**
      * The leader crashes after it has appended a write, before its followers have it. Without followers, a write with {@code acks=all}

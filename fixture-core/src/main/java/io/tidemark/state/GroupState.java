@@ -1,5 +1,7 @@
 package io.tidemark.state;
 
+import io.tidemark.internal.support.text.Listing;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.broker.types.ApiStatus;
 import java.util.Collections;
 import java.util.List;
@@ -46,6 +48,8 @@ public record GroupState(
     /** The type of the groups of Kafka Streams with {@code group.protocol=streams}. */
     public static final String STREAMS = "streams";
 
+    private static final int MOST_SHOWN = 20;
+
     /** The state in which every member has its assignment. */
     public static final String STABLE = "Stable";
 
@@ -84,8 +88,8 @@ public record GroupState(
         /** Returns for example {@code consumer-1 has [orders-0, orders-1] in epoch 3, gets [orders-0]}. */
         @Override
         public String toString() {
-            return clientId + " has " + assigned + (epoch < 0 ? "" : " in epoch " + epoch)
-                    + (target.equals(assigned) ? "" : ", gets " + target);
+            return RecordText.line(clientId) + " has " + shown(assigned) + (epoch < 0 ? "" : " in epoch " + epoch)
+                    + (target.equals(assigned) ? "" : ", gets " + shown(target));
         }
     }
 
@@ -101,13 +105,16 @@ public record GroupState(
         return List.copyOf(all);
     }
 
-    /** Returns several lines: the group with its offsets, then each member. */
+    private static String shown(List<String> partitions) {
+        return "[" + Listing.of(partitions, MOST_SHOWN) + "]";
+    }
+
+    /** Returns several lines: the group with its first offsets, then each member. */
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder(type + " group " + groupId + ": " + state + " on broker " + coordinator
+        StringBuilder text = new StringBuilder(type + " group " + RecordText.line(groupId) + ": " + state + " on broker " + coordinator
                 + (epochs == null ? "" : ", epoch " + epochs.group() + ", assignment epoch " + epochs.assignment())
-                + (protocol.isEmpty() ? "" : ", assignor " + protocol) + ", members " + members.size() + ", committed "
-                + committed);
+                + (protocol.isEmpty() ? "" : ", assignor " + protocol) + ", members " + members.size() + ", committed {" + Listing.of(committed.entrySet(), MOST_SHOWN) + "}");
         members.forEach(member -> text.append("\n  ").append(member));
         return text.toString();
     }

@@ -1,5 +1,6 @@
 package io.tidemark.state;
 
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.broker.types.ApiStatus;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,7 +75,7 @@ public record TransactionSnapshot(
     /** Returns one line with all values. */
     @Override
     public String toString() {
-        return "transactional id " + transactionalId + ": " + state + " on broker " + coordinator + ", producer id "
+        return "transactional id " + RecordText.line(transactionalId) + ": " + state + " on broker " + coordinator + ", producer id "
                 + producerId + ", producer epoch " + producerEpoch + ", timeout " + timeout.toMillis() + " ms"
                 + startTime.map(start -> ", open since " + start).orElse("") + ", partitions " + partitions;
     }

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD})
 @ExtendWith(IncidentsExtension.class)
-@ApiStatus.Experimental
+@ApiStatus.Stable
 public @interface Incidents {
     /** The incidents; by default all. */
     Incident[] value() default {

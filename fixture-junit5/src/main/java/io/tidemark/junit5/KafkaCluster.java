@@ -115,6 +115,9 @@ public @interface KafkaCluster {
     /** The topics to create. Before the first test, each partition has its preferred leader and its full ISR. */
     Topic[] topics() default {};
 
+    /** The configs of groups, such as {@code share.auto.offset.reset}. A group itself exists only when a member has joined. */
+    Group[] groups() default {};
+
     /**
      * Whether a schema registry runs beside the cluster. It needs the module {@code tidemark-schema-registry}. Injected
      * clients know its address, and tests can have a parameter of type {@code SchemaRegistry}.

@@ -1,5 +1,7 @@
 package io.tidemark.junit5;
 
+import io.tidemark.assertions.TidemarkAssertions;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -132,6 +134,26 @@ class LoggedErrorsIT {
             }
         } finally {
             pool.shutdown();
+        }
+    }
+
+    @Test
+    void aCauseThatTheAssertionTellsIsNotRepeated() {
+        assertThat(InnerRun.withEvidenceIn(folder, Hidden.class).failure().getMessage())
+                .containsOnlyOnce("aborted");
+    }
+
+    static class Hidden {
+        @Test
+        @KafkaCluster(topics = @Topic(name = "orders"))
+        void fails(Cluster cluster) throws Exception {
+            var producer = cluster.clients().producer(String.class, String.class, Map.of("transactional.id", "shop"));
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("orders", "ann", "order-1")).get();
+            producer.abortTransaction();
+
+            TidemarkAssertions.assertThat(cluster.topic("orders")).readCommitted().hasValues("order-1");
         }
     }
 

@@ -82,7 +82,7 @@ class CancelledOrdersAreNotBilledIT {
             producer.send(new ProducerRecord<>("orders", "order-1", "book")).get();
 
             // docs: wait before a query
-            assertThat(cluster.topic("orders")).whenProcessed("orders").exists();
+            assertThat(cluster.topic("orders")).isProcessed();
             assertThat(repository.findAll()).containsExactly("book");
             // docs: end
         }

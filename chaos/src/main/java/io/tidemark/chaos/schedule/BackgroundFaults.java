@@ -41,7 +41,7 @@ import java.util.stream.Stream;
  *   <li>The fault kills a node that the call needs, such as the broker named in {@code elect}. The call may fail.
  * </ul>
  */
-@ApiStatus.Experimental
+@ApiStatus.Stable
 public final class BackgroundFaults implements AutoCloseable {
     private final BackgroundPlayer player;
     private final AtomicBoolean isClosed = new AtomicBoolean();

@@ -65,10 +65,11 @@ class RebalanceSequencesIT {
         ExactlyOnceVerdict verdict =
                 verdict(group, Mistake.NONE, test -> test.only(ClientFault.REBALANCE, ClientFault.FAILED_SEND));
 
+        // An eviction may end a consumer of the newer protocol, so that it misses the later events of one sequence.
         assertThat(verdict.assertHolds().result().trials())
                 .filteredOn(trial -> trial.story().contains(" met "))
                 .as("%s", verdict)
-                .hasSizeGreaterThanOrEqualTo(group == Group.CONSUMER_PROTOCOL ? 10 : 11)
+                .hasSizeGreaterThanOrEqualTo(group == Group.CONSUMER_PROTOCOL ? 9 : 11)
                 .allMatch(TrialResult::wasInjected);
     }
 

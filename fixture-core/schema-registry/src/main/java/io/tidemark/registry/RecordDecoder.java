@@ -1,5 +1,6 @@
 package io.tidemark.registry;
 
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.broker.text.JsonValue;
 import io.tidemark.registry.internal.format.ParsedSchema;
 import io.tidemark.registry.internal.store.RegistryState;
@@ -21,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * record gets the reason.
  *
  * @param mayBeOfApicurio true if a client of Apicurio's API may have written the record
- * @param interprets true for {@link ParsedSchema#interpret}
+ * @param wanted the argument of {@link ParsedSchema#interpret}; null to only decode
  */
 record RecordDecoder(
-        SchemaStore store, String topic, ReplicaRecord record, boolean mayBeOfApicurio, boolean interprets) {
+        SchemaStore store, String topic, ReplicaRecord record, boolean mayBeOfApicurio, @Nullable WantedFields wanted) {
     private static final int ID_PREFIX_BYTES = 5;
     private static final int GUID_PREFIX_BYTES = 17;
     private static final int MAX_LIKELY_ID = 1_000_000;
@@ -82,11 +83,11 @@ record RecordDecoder(
     }
 
     private String decode(ParsedSchema schema, byte[] payload) throws IOException {
-        return interprets ? schema.interpret(payload) : schema.decode(payload);
+        return wanted != null ? schema.interpret(payload, wanted) : schema.decode(payload);
     }
 
     private String plain(ParsedSchema schema, byte[] bytes) {
-        return JsonValue.of(interprets ? schema.meaningOf(bytes) : bytes).toString();
+        return JsonValue.of(wanted != null ? schema.meaningOf(bytes) : bytes).toString();
     }
 
     /** The header has the bytes that would otherwise begin the data. */

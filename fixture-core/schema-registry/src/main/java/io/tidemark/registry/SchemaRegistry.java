@@ -1,5 +1,6 @@
 package io.tidemark.registry;
 
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.Cluster;
 import io.tidemark.FaultyService;
 import io.tidemark.ServiceFault;
@@ -118,8 +119,8 @@ public final class SchemaRegistry implements FaultyService<RegistryFaults> {
 
     private record ForAssertions(SchemaStore store, RegistryServer server) implements RegistryAccess.Registry {
         @Override
-        public Optional<String> interpret(String topic, ReplicaRecord record, boolean isKey) {
-            return new RecordDecoder(store, topic, record, server.hasApicurioClients(), true).jsonOf(isKey);
+        public Optional<String> interpret(String topic, ReplicaRecord record, boolean isKey, WantedFields wanted) {
+            return new RecordDecoder(store, topic, record, server.hasApicurioClients(), wanted).jsonOf(isKey);
         }
 
         @Override
@@ -200,7 +201,7 @@ public final class SchemaRegistry implements FaultyService<RegistryFaults> {
 
     @Override
     public ReplicaRecord decode(String topic, ReplicaRecord record) {
-        return new RecordDecoder(store, topic, record, server.hasApicurioClients(), false).decode();
+        return new RecordDecoder(store, topic, record, server.hasApicurioClients(), null).decode();
     }
 
     @Override

@@ -1,5 +1,8 @@
 package io.tidemark.registry;
 
+import com.google.protobuf.ByteString;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -394,6 +397,22 @@ class DecodedObjectsIT {
                 .jsonValues()
                 .ignoringExtraFields()
                 .doesNotContain("{\"next\":".repeat(60) + "{\"note\":\"y\"}" + "}".repeat(60));
+    }
+
+    @Test
+    void aWideMessageHasTheDefaultsThatTheExpectedJsonNames() throws Exception {
+        String numbers = IntStream.rangeClosed(2, 30)
+                .mapToObj(number -> "int32 n%d = %d;".formatted(number, number))
+                .collect(Collectors.joining());
+        sendProtobuf("message Wide { bytes id = 1; " + numbers + " }", BytesValue.of(ByteString.copyFromUtf8("abc")));
+
+        assertThat(bills)
+                .jsonValues()
+                .contains("{\"id\":\"YWJj\"}")
+                .doesNotContain("{\"id\":\"YWJj\",\"n20\":0}")
+                .ignoringExtraFields()
+                .contains("{\"id\":\"YWJj\",\"n20\":0}")
+                .doesNotContain("{\"n20\":1}");
     }
 
     @Test

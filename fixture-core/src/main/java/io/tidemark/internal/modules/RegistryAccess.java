@@ -1,5 +1,6 @@
 package io.tidemark.internal.modules;
 
+import java.util.Set;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterInternals;
 import io.tidemark.state.ReplicaRecord;
@@ -17,10 +18,15 @@ import org.jspecify.annotations.Nullable;
 public final class RegistryAccess {
     private volatile @Nullable Registry registry;
 
+    /** The names of the fields whose default values matter to a comparison. A message may have hundreds of others. */
+    public record WantedFields(Set<String> names, boolean isAll) {
+        public static final WantedFields ALL = new WantedFields(Set.of(), true);
+    }
+
     /** The part that the module of the registry implements. */
     public interface Registry {
         /** Returns JSON that shows what the logical types and default values of a key or value mean; empty if it is not decoded. */
-        Optional<String> interpret(String topic, ReplicaRecord record, boolean isKey);
+        Optional<String> interpret(String topic, ReplicaRecord record, boolean isKey, WantedFields wanted);
 
         /** Returns the addresses for a deserializer, at which no fault applies. */
         Map<String, String> readerConfig();

@@ -31,7 +31,7 @@ public final class UnusedWaits {
         Mistake mistake = new Mistake(
                 method + line,
                 "has neither waited nor checked anything, because no assertion on the state has run after it. Add one, as in"
-                        + " whenProcessed(\"orders\").exists(). satisfies(...) counts from AssertJ 3.22 on");
+                        + " whenProcessed(\"orders\").hasRecords(1). To only wait for the application, use isProcessed(). satisfies(...) counts from AssertJ 3.22 on");
         return TestMistakes.of(cluster).suspect(() -> Optional.of(mistake));
     }
 }

@@ -209,12 +209,20 @@ final class ClusterApi {
             }
             case "clock/advance" -> {
                 request.requireMethod(POST);
-                cluster.clock().advance(Duration.ofMillis(milliseconds(request)));
+                advanceClock(milliseconds(request));
                 return Map.of("now", cluster.clock().now().toString());
             }
             default -> throw unknown(request);
         }
         return state();
+    }
+
+    private void advanceClock(long ms) {
+        try {
+            cluster.clock().advance(Duration.ofMillis(ms));
+        } catch (IllegalArgumentException e) {
+            throw RequestException.invalid(String.valueOf(e.getMessage()));
+        }
     }
 
     private JsonValue state() {

@@ -122,12 +122,15 @@ final class InjectedFaults {
 
     private void close(List<Injected> faults) {
         List<String> neverTriggered = new ArrayList<>();
+        StringBuilder outcomes = new StringBuilder();
         for (Injected fault : faults) {
             if (!fault.isClosed()) {
+                List<DeclaredFault> declared = fault.chaos().declared();
                 try {
                     fault.chaos().close();
                 } catch (AssertionError e) {
                     neverTriggered.add(0, fault.id() + " [" + fault.text() + "]");
+                    declared.forEach(one -> outcomes.append("\n  ").append(one));
                 }
                 all.put(fault.id(), fault.closed());
                 list.onHealed(fault.id());
@@ -137,7 +140,7 @@ final class InjectedFaults {
             throw new IllegalStateException(
                     "Healed, but never triggered: fault " + String.join(", fault ", neverTriggered)
                             + ". The test has not shown what it claims to show. Check that the fault matches something that"
-                            + " happens after it is injected. If it is optional, begin its text with maybe");
+                            + " happens after it is injected. If it is optional, begin its text with maybe" + outcomes);
         }
     }
 }

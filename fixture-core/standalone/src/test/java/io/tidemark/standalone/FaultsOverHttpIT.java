@@ -221,6 +221,16 @@ class FaultsOverHttpIT {
     }
 
     @Test
+    void saysWhyAFaultCouldNotHappen() throws Exception {
+        inject("stallReplication " + ask("GET", "/partitions/orders/0").get("leader").asInt());
+
+        HttpResponse<String> response = program.send("POST", "/heal");
+
+        assertThat(response.statusCode()).isEqualTo(409);
+        assertThat(response.body()).contains("could not happen", "follow");
+    }
+
+    @Test
     void reportsAFaultThatWasNeverTriggeredAndStillHealsAll() throws Exception {
         inject("loseAnswer PRODUCE 1 client=mistyped");
         inject("maybe loseAnswer FETCH 1");

@@ -140,6 +140,7 @@ class StandaloneIT {
             GET  | /partitions/nothing/0  | 404 | nothing
             GET  | /partitions/orders/-1  | 400 | expected a whole number
             POST | /clock/advance         | 400 | expected the time in milliseconds
+            POST | /clock/advance?ms=300000000000000 | 400 | it ends at 9999
             POST | /clock/advance?ms=%25z | 400 | expected the time in milliseconds
             GET  | /broker                | 404 | There is no request GET /broker. There are: GET /
             """)

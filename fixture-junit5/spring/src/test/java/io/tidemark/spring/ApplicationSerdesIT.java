@@ -67,7 +67,7 @@ class ApplicationSerdesIT {
                 .sinceTestBegan()
                 .whenProcessed("orders")
                 .records(String.class, Bill.class)
-                .satisfy(bills -> bills.extracting("value").containsExactly(new Bill("order-1", 3000)));
+                .hasValues(new Bill("order-1", 3000));
     }
     // docs: end
 

@@ -82,6 +82,11 @@ public final class InstanceThreads {
         return family.contains(threadId) && !name.startsWith(Gateways.THREAD_NAME);
     }
 
+    /** Takes the start of any thread of this JVM, which may show that it was only mistaken for one of the instance. */
+    public void onStart(long threadId, long starterId) {
+        family.onStart(threadId, starterId);
+    }
+
     /** Interrupts the threads that wait for a pool, again and again until all threads have ended. On the loop. */
     void releaseFromPools(Gateways all) {
         release(all, 0, Map.of());

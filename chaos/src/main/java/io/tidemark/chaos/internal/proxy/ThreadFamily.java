@@ -1,5 +1,7 @@
 package io.tidemark.chaos.internal.proxy;
 
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import java.util.NavigableSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
@@ -11,13 +13,17 @@ import java.util.stream.IntStream;
  * <p>A thread group would need a new thread for the code, and a context class loader would change where frameworks define
  * their proxies. An inheritable thread-local changes nothing. It is called while a child is constructed, but is not told
  * which, so the child is recognized by its id: the JVM numbers threads in the order of their construction. A member
- * is missed if another thread is constructed in the same few microseconds.
+ * is missed if another thread is constructed in the same few microseconds. That other thread then passes for a member, until
+ * {@link #onStart} shows who has started it.
  */
 final class ThreadFamily {
     /** How many threads others may construct at the very moment in which a member is constructed. */
     private static final int MARGIN = 8;
 
     private final NavigableSet<Long> ids = new ConcurrentSkipListSet<>();
+
+    /** The threads that have run code of the family, as callers or as members that have created a thread. */
+    private final Set<Long> creators = ConcurrentHashMap.newKeySet();
 
     @SuppressWarnings("ThreadLocalUsage") // each family has its own members
     private final ThreadLocal<Boolean> membership = new InheritableThreadLocal<>() {
@@ -30,6 +36,7 @@ final class ThreadFamily {
             }
             // A thread has its id before it inherits values.
             ids.add(first - 1);
+            creators.add(Thread.currentThread().threadId());
             return ofParent;
         }
     };
@@ -51,10 +58,18 @@ final class ThreadFamily {
     /** Runs code in the calling thread. The threads that it creates are members. */
     <T> T call(Supplier<T> code) {
         membership.set(true);
+        creators.add(Thread.currentThread().threadId());
         try {
             return code.get();
         } finally {
             membership.remove();
+        }
+    }
+
+    /** Removes a thread that a stranger to the family has started. It has only got the id that was expected for a member. */
+    void onStart(long threadId, long starterId) {
+        if (!creators.contains(starterId) && !ids.contains(starterId)) {
+            ids.remove(threadId);
         }
     }
 

@@ -26,6 +26,10 @@ public record CollectedEvidence(
         FailureTrace failure) {
     private static final int LONGEST_LINE = 2_000;
 
+    public CollectedEvidence {
+        title = RecordText.line(title);
+    }
+
     public CollectedEvidence withFailure(FailureTrace other) {
         return new CollectedEvidence(
                 title, description, timeline, partitions, records, lags, histories, clients, other);

@@ -1,5 +1,6 @@
 package io.tidemark.internal.explain.causes;
 
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.internal.explain.causes.Cause.Weight;
 import io.tidemark.internal.observe.timeline.FaultLog;
 import io.tidemark.internal.support.html.Html;
@@ -135,6 +136,7 @@ public final class Findings {
 
     public static List<String> of(CollectedEvidence evidence) {
         Findings findings = withoutFaults(evidence);
+        findings.found.replaceAll(RecordText::line);
         if (findings.timeline.hasFaults()) {
             findings.faults();
         }
@@ -384,7 +386,7 @@ public final class Findings {
             found.add(all.stream()
                     .skip(earlier)
                     .map(event -> "\n    " + timeOf(event) + "  "
-                            + Html.shortened(TestTimeline.statementOf(event), LONGEST_FAULT))
+                            + RecordText.line(Html.shortened(TestTimeline.statementOf(event), LONGEST_FAULT)))
                     .collect(Collectors.joining(
                             "", heading + (earlier == 0 ? "" : "the last " + LAST_FAULTS + " of ") + all.size(), "")));
         }

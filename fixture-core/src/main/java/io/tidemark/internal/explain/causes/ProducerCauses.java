@@ -1,5 +1,6 @@
 package io.tidemark.internal.explain.causes;
 
+import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.record.RecordBatch;
@@ -282,15 +283,24 @@ final class ProducerCauses {
                                         && !seen.error().isRetriable()))
                         .filter(topic ->
                                 sizes.containsKey(topic) && facts.isOfApplication(topic) && !written.contains(topic))
-                        .map(topic -> Cause.unusual(
-                                        client.lastSeen(),
-                                        Silence.faultBefore(facts, client) + Words.client(client.id())
-                                                + " has looked up " + topic + " ("
-                                                + Words.count(sizes.getOrDefault(topic, 0L), "partition")
-                                                + "), but no record of it has arrived. Perhaps it lacks a flush(), or send() has failed in the client: at the serializer, max.request.size,"
-                                                + " the number of the partition, or the address in advertised.listeners. Check the result of send()")
-                                .in(topic)
-                                .ofClient(client.id())));
+                        .map(topic -> withoutRecords(client, topic, sizes.getOrDefault(topic, 0L))));
+    }
+
+    /** A client that has only asked for metadata may be no producer, or may not want to send anything. */
+    private Cause withoutRecords(ClientProfile client, String topic, long partitions) {
+        boolean isProducer = client.hasSent(ApiKey.INIT_PRODUCER_ID);
+        return new Cause(
+                        isProducer ? Cause.Weight.UNUSUAL : Cause.Weight.HINT,
+                        client.lastSeen(),
+                        Silence.faultBefore(facts, client) + Words.client(client.id()) + " has looked up " + topic + " ("
+                                + Words.count(partitions, "partition") + "), but no record of it has arrived. "
+                                + (isProducer
+                                        ? "Perhaps it lacks a flush(), or send() has failed"
+                                        : "If it is a producer, send() may have failed")
+                                + " in the client: at the serializer, max.request.size,"
+                                + " the number of the partition, or the address in advertised.listeners. Check the result of send()")
+                .in(topic)
+                .ofClient(client.id());
     }
 
     /** Finds a failure that lists the same records in two orders, or takes one for another, while they are in several partitions. */

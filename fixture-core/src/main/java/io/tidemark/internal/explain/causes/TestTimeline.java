@@ -1,5 +1,6 @@
 package io.tidemark.internal.explain.causes;
 
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.internal.observe.timeline.FaultLog;
 import io.tidemark.state.EventDetail;
 import io.tidemark.state.EventDetail.Action;
@@ -103,7 +104,8 @@ public final class TestTimeline {
     /** Returns an event with its time and its kind. */
     public String line(TimelineEvent event) {
         String text = isSentence(event) ? event.kind() + " " + event.text() : event.toString();
-        return timeOf(event.timestampMs()) + "  " + CollectedEvidence.shortened(text) + remarkOn(event);
+        String shown = CollectedEvidence.shortened(text);
+        return timeOf(event.timestampMs()) + "  " + (event.kind() == Kind.LOG ? shown.replace("\n", "\n    ") : RecordText.line(shown)) + remarkOn(event);
     }
 
     /** Returns a remark for a fault, a trigger or a refusal from before the test, and otherwise an empty text. */

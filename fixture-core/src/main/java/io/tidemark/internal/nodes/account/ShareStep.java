@@ -8,6 +8,7 @@ import io.tidemark.broker.types.Uuid;
  *
  * @param endOffset exclusive
  * @param deliveryCount how often the group has acquired the records; 0 for the other types
+ * @param isConfirmed true if the broker has answered the step without an error
  */
 public record ShareStep(
         When when,
@@ -17,7 +18,8 @@ public record ShareStep(
         TopicPartition partition,
         long fromOffset,
         long endOffset,
-        int deliveryCount) {
+        int deliveryCount,
+        boolean isConfirmed) {
     /** The steps. */
     public enum Type {
         /** The member has named the partition in a fetch for the first time. This step has no records. */
@@ -26,6 +28,10 @@ public record ShareStep(
         ACCEPTED,
         RELEASED,
         REJECTED
+    }
+
+    ShareStep confirmed() {
+        return new ShareStep(when, clientId, groupId, type, partition, fromOffset, endOffset, deliveryCount, true);
     }
 
     public boolean covers(long offset) {

@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -83,19 +82,22 @@ public final class GroupInspection {
         return Optional.empty();
     }
 
+    /** @param offset negative if the group has committed none */
+    public record Committed(long offset, int leaderEpoch) {}
+
     /**
-     * Returns the committed offset of one partition, at a cost that does not depend on the size of the group. Empty if the coordinator
-     * tells none, for whatever reason.
+     * Returns the commit of one partition, at a cost that does not depend on the size of the group. Empty if the coordinator does not
+     * tell it, for whatever reason.
      *
      * @param view tells the real coordinator
      */
-    public static OptionalLong committed(
+    public static Optional<Committed> committed(
             ClusterNodes nodes, ClusterView view, String groupId, String topic, int partition) {
         MetadataReport metadata = view.metadata();
         MetadataReport.Topic image = metadata == null ? null : metadata.topic(topic);
         int coordinator = CoordinatorRequests.coordinator(view, InternalTopics.CONSUMER_OFFSETS, groupId);
         if (image == null || !nodes.has(coordinator)) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         OffsetFetchRequestTopics wanted = new OffsetFetchRequestTopics()
                 .setName(topic)
@@ -107,21 +109,29 @@ public final class GroupInspection {
         return Stream.ofNullable(CoordinatorRequests.ask(
                         nodes.broker(coordinator), request, OffsetFetchResponse.class, TIMEOUT_MS))
                 .flatMap(response -> response.groups().stream())
+                .filter(group -> group.errorCode() == ErrorCode.NONE.code())
                 .flatMap(group -> group.topics().stream())
                 .flatMap(answer -> answer.partitions().stream())
-                .mapToLong(answer -> answer.committedOffset())
-                .filter(offset -> offset >= 0)
+                .filter(answer -> answer.errorCode() == ErrorCode.NONE.code())
+                .map(answer -> new Committed(answer.committedOffset(), answer.committedLeaderEpoch()))
                 .findFirst();
+    }
+
+    /** Returns true if the real coordinator lists a group. That costs nothing for its members and offsets. */
+    public static boolean isListed(ClusterNodes nodes, ClusterView view, String groupId) {
+        int coordinator = CoordinatorRequests.coordinator(view, InternalTopics.CONSUMER_OFFSETS, groupId);
+        return nodes.has(coordinator) && idsOn(nodes.broker(coordinator)).anyMatch(groupId::equals);
+    }
+
+    private static Stream<String> idsOn(Node broker) {
+        return Stream.ofNullable(CoordinatorRequests.ask(broker, new ListGroupsRequest(), ListGroupsResponse.class, TIMEOUT_MS))
+                .flatMap(response -> response.groups().stream())
+                .map(ListGroupsResponse.ListedGroup::groupId);
     }
 
     /** Returns the ids of all groups that running brokers coordinate, in alphabetical order. */
     public static List<String> ids(ClusterNodes nodes) {
-        return nodes.brokers().stream()
-                .map(broker ->
-                        CoordinatorRequests.ask(broker, new ListGroupsRequest(), ListGroupsResponse.class, TIMEOUT_MS))
-                .filter(Objects::nonNull)
-                .flatMap(response -> response.groups().stream())
-                .map(ListGroupsResponse.ListedGroup::groupId)
+        return nodes.brokers().stream().flatMap(GroupInspection::idsOn)
                 .distinct()
                 .sorted()
                 .toList();

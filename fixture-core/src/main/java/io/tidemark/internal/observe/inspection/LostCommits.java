@@ -53,6 +53,13 @@ public final class LostCommits {
         return starts;
     }
 
+    /** Returns true if a commit is not lost, as far as that shows without the requests of the consumers. */
+    public static boolean isSurelyKept(ClusterNodes nodes, PartitionState partition, GroupInspection.Committed commit) {
+        return commit.leaderEpoch() >= 0
+                ? endOf(nodes, partition, commit.leaderEpoch(), commit.offset()) >= commit.offset()
+                : partition.leaderEpoch() == 0 && commit.offset() <= partition.highWatermark().orElse(-1);
+    }
+
     private static long startOf(
             ClusterNodes nodes,
             PartitionState partition,

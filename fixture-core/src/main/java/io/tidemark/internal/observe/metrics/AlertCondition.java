@@ -58,7 +58,7 @@ public record AlertCondition(
         Matcher found = CONDITION.matcher(expression);
         if (!found.matches()) {
             throw new IllegalArgumentException(
-                    "Cannot evaluate the expression [" + expression.strip() + "]; expected a"
+                    "Cannot evaluate the expression [" + MetricSelector.shown(expression.strip()) + "]; expected a"
                             + " comparison of a metric with a number, for example [sum(up) < 3]. Functions over time, such as"
                             + " rate, need a Prometheus server: let it read the address that cluster.metrics().serve() returns");
         }

@@ -1,5 +1,6 @@
 package io.tidemark.internal.observe.metrics;
 
+import io.tidemark.internal.support.html.Html;
 import io.tidemark.broker.pattern.BoundedPattern;
 import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.state.MetricSample;
@@ -18,6 +19,7 @@ import java.util.regex.PatternSyntaxException;
  * @param conditions the conditions, all of which must hold
  */
 public record MetricSelector(String name, List<Condition> conditions) {
+    private static final int LONGEST_SHOWN = 200;
     private static final Pattern SELECTOR = Pattern.compile("\\s*(\\w+)\\s*(?:\\{(.*)}\\s*)?", Pattern.DOTALL);
     private static final Pattern CONDITION =
             Pattern.compile("\\s*(\\w+)\\s*(=~|!~|!=|=)\\s*\"((?:[^\"\\\\]|\\\\.)*+)\"\\s*(,|$)", Pattern.DOTALL);
@@ -38,7 +40,7 @@ public record MetricSelector(String name, List<Condition> conditions) {
         }
         String name = selector.group(1);
         if (!ServedMetric.isServed(name)) {
-            throw new IllegalArgumentException("There is no metric [" + name + "]. "
+            throw new IllegalArgumentException("There is no metric [" + shown(name) + "]. "
                     + new KnownNames("metrics", ServedMetric.names()).insteadOf(name));
         }
         String labels = selector.group(2) == null ? "" : selector.group(2);
@@ -51,7 +53,7 @@ public record MetricSelector(String name, List<Condition> conditions) {
                 conditions.add(new Condition(condition.group(1), condition.group(2), value));
             } catch (PatternSyntaxException e) {
                 throw new IllegalArgumentException(
-                        "The selector [" + text + "] has an invalid regular expression: " + e.getDescription(), e);
+                        "The selector [" + shown(text) + "] has an invalid regular expression: " + e.getDescription(), e);
             }
             end = condition.end();
         }
@@ -61,9 +63,14 @@ public record MetricSelector(String name, List<Condition> conditions) {
         return new MetricSelector(name, conditions);
     }
 
+    /** Returns the beginning of a text that the user has given. */
+    static String shown(String text) {
+        return Html.shortened(text, LONGEST_SHOWN);
+    }
+
     private static IllegalArgumentException malformed(String text) {
         return new IllegalArgumentException(
-                "Cannot read the selector [" + text + "]; expected the name of a metric, and"
+                "Cannot read the selector [" + shown(text) + "]; expected the name of a metric, and"
                         + " conditions on its labels if any, for example kafka_consumergroup_lag{topic=\"orders\"}");
     }
 

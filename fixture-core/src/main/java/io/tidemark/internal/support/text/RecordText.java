@@ -86,6 +86,11 @@ public final class RecordText {
         return escaped(text, point -> isByte(point) || isControl(point) || changesDirection(point));
     }
 
+    /** Returns a name, or a text with names, as {@link #legible} does, and also with an escape for each tab and line end. */
+    public static String line(String text) {
+        return escaped(text, point -> isByte(point) || point < ' ' || isControl(point) || changesDirection(point));
+    }
+
     private static byte[] bytesOf(@Nullable Object data) {
         if (data instanceof byte[] bytes) {
             return bytes;

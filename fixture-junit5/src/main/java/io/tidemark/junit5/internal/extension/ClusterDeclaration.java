@@ -1,5 +1,6 @@
 package io.tidemark.junit5.internal.extension;
 
+import io.tidemark.junit5.Group;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterPage;
 import io.tidemark.broker.acl.ResourceType;
@@ -216,6 +217,10 @@ public record ClusterDeclaration(
         }
         for (Allow rights : annotation.allow()) {
             allow(rights, placeholders, builder);
+        }
+        for (Group group : annotation.groups()) {
+            String groupId = placeholders.apply(group.name());
+            eachPair(group.config(), placeholders, (key, value) -> builder.groupConfig(groupId, key, value));
         }
         for (Topic topic : annotation.topics()) {
             if (topic.name().isEmpty()) {

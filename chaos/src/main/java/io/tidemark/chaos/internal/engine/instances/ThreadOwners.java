@@ -26,6 +26,7 @@ final class ThreadOwners {
 
     List<WatchedInstance> of(Writer thread) {
         Known known = threads.computeIfAbsent(thread, first -> new Known());
+        known.owners.removeIf(instance -> !instance.owns(thread));
         if (known.owners.isEmpty() && WatchedInstance.mayBeClaimedLater(thread)) {
             known.askedInstances = 0;
         }

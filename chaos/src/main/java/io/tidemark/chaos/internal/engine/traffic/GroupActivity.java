@@ -29,6 +29,9 @@ public final class GroupActivity {
             ApiKey.STREAMS_GROUP_HEARTBEAT, Membership.INCREMENTAL,
             ApiKey.SHARE_GROUP_HEARTBEAT, Membership.SHARE);
 
+    /** A member of the newer protocols is gone if it has been silent during so many heartbeats of another one. */
+    private static final int MISSED_HEARTBEATS = 10;
+
     /** Accepts the groups that process input. The heartbeats of another listener say nothing about them. */
     private final Predicate<String> isWorking;
 
@@ -62,6 +65,12 @@ public final class GroupActivity {
         boolean isStable;
         boolean isJoining;
         int generation = Integer.MAX_VALUE;
+        long requestNanos;
+        int heartbeats;
+
+        /** When its current series of {@link #MISSED_HEARTBEATS} has begun. */
+        long seriesNanos = SystemTime.nanos();
+
         long changeNanos = SystemTime.nanos();
     }
 
@@ -109,6 +118,10 @@ public final class GroupActivity {
         }
         everMembers.add(member);
         State state = members.computeIfAbsent(member, first -> new State());
+        state.requestNanos = SystemTime.nanos();
+        if (HEARTBEATS.getOrDefault(api, Membership.CLASSIC) != Membership.CLASSIC) {
+            forgetSilentBeside(member, state);
+        }
         membership =
                 counts || membership == Membership.NONE ? HEARTBEATS.getOrDefault(api, Membership.CLASSIC) : membership;
         if (request.move() == GroupMessages.Move.JOINS) {
@@ -126,6 +139,16 @@ public final class GroupActivity {
             }
         }
         return Optional.empty();
+    }
+
+    /** Forgets the consumers that were closed after an eviction. They have not left their group, and would never become stable. */
+    private void forgetSilentBeside(Member member, State state) {
+        if (++state.heartbeats % MISSED_HEARTBEATS == 0) {
+            members.entrySet()
+                    .removeIf(other -> other.getKey().group().equals(member.group())
+                            && other.getValue().requestNanos - state.seriesNanos < 0);
+            state.seriesNanos = state.requestNanos;
+        }
     }
 
     private Optional<String> onAnswer(Sent sent, @Nullable ApiMessage answer) {

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.suite.report;
 
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.internal.support.html.Html;
 import io.tidemark.settings.Incident;
 import java.util.ArrayList;
@@ -73,7 +74,7 @@ final class IncidentTable {
         lines.add(Stream.concat(Stream.of("client"), columns.stream().map(Incident::toString))
                 .toList());
         rows.forEach((name, cells) -> lines.add(Stream.concat(
-                        Stream.of(Html.shortened(name, LONGEST_ROW)),
+                        Stream.of(Html.shortened(RecordText.line(name), LONGEST_ROW)),
                         columns.stream()
                                 .map(incident -> cells.getOrDefault(
                                                 incident, new Cell(name, incident, Cell.Result.NOT_HIT, 0))

@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.suite.report;
 
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.internal.audit.Finding;
 import io.tidemark.internal.content.logged.RootCause;
 import io.tidemark.internal.content.secrets.Secrets;
@@ -67,7 +68,7 @@ final class SubjectEntry {
                 lines.add("Repeat it: " + example.command());
             }
         }
-        return lines.stream().map(Secrets.KNOWN::hide).toList();
+        return lines.stream().map(Secrets.KNOWN::hide).map(RecordText::legible).toList();
     }
 
     private static String withSubject(Finding seen) {
@@ -97,7 +98,7 @@ final class SubjectEntry {
     }
 
     private static String shown(String test) {
-        return Html.shortened(Secrets.KNOWN.hide(test), MAX_NAME);
+        return Html.shortened(RecordText.line(Secrets.KNOWN.hide(test)), MAX_NAME);
     }
 
     private String evidence() {
@@ -126,7 +127,7 @@ final class SubjectEntry {
         byTest.forEach((test, all) -> all.forEach(seen -> {
             String detail = isAlike ? "" : ": " + (hasHeading() ? seen.sentence() : withSubject(seen));
             boolean hasOwnPage = !seen.evidence().isEmpty() && !seen.evidence().equals(evidence());
-            html.append("<li>" + Html.escaped(shown(test) + Secrets.KNOWN.hide(detail))
+            html.append("<li>" + Html.escaped(shown(test) + RecordText.legible(Secrets.KNOWN.hide(detail)))
                     + (hasOwnPage ? " " + link(seen.evidence()) : "") + "</li>");
         }));
         return html + "</ul>";

@@ -1,5 +1,6 @@
 package io.tidemark.registry.internal.format;
 
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -74,7 +75,7 @@ record AvroSchema(Schema schema, String canonical, Map<String, Schema> types) im
     }
 
     @Override
-    public String interpret(byte[] payload) throws IOException {
+    public String interpret(byte[] payload, WantedFields wanted) throws IOException {
         return AvroData.decode(schema, payload, true);
     }
 

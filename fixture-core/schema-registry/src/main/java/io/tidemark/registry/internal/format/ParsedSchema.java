@@ -1,5 +1,6 @@
 package io.tidemark.registry.internal.format;
 
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +58,7 @@ public interface ParsedSchema {
     String decode(byte[] payload) throws IOException;
 
     /** Decodes like {@link #decode}, but shows what logical types mean, and the defaults of fields that are left out. */
-    default String interpret(byte[] payload) throws IOException {
+    default String interpret(byte[] payload, WantedFields wanted) throws IOException {
         return decode(payload);
     }
 

@@ -1,5 +1,6 @@
 package io.tidemark.registry.internal.format;
 
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -22,13 +23,14 @@ final class ProtobufData {
 
     private ProtobufData() {}
 
-    static String decode(FileDescriptor file, byte[] payload, boolean interprets) throws IOException {
+    /** @param wanted null for the stored form */
+    static String decode(FileDescriptor file, byte[] payload, @Nullable WantedFields wanted) throws IOException {
         CodedInputStream in = CodedInputStream.newInstance(payload);
         boolean hasName =
                 payload.length > 3 && payload[1] == NAME_TAG && payload[2] > 0 && payload[0] == payload[2] + 2;
         Descriptor type = hasName ? named(file, in) : indexed(file, in);
         Message message = DynamicMessage.parseFrom(type, in);
-        return write(interprets ? ProtobufMeaning.of(message) : message, new DecodedText())
+        return write(wanted == null ? message : new ProtobufMeaning(wanted).of(message), new DecodedText())
                 .toString();
     }
 

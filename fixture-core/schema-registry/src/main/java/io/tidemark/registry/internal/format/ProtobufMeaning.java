@@ -1,5 +1,10 @@
 package io.tidemark.registry.internal.format;
 
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
+import com.google.protobuf.Descriptors.Descriptor;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.Collection;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
@@ -20,16 +25,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Interprets a message of Protobuf as plain values: its well-known types, maps, unsigned numbers and default values. */
-final class ProtobufMeaning {
+record ProtobufMeaning(WantedFields wanted) {
+    /** No well-known type has more fields. Each of them needs all its default values. */
+    private static final int MOST_WELL_KNOWN_FIELDS = 8;
+
     private static final Pattern WRAPPER =
             Pattern.compile("google\\.protobuf\\.((Double|Float|U?Int(32|64)|Bool|String|Bytes|List)?Value|Struct)");
 
-    private ProtobufMeaning() {}
-
-    static @Nullable Object of(Message message) {
+    
+    @Nullable
+    Object of(Message message) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
-        for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
-            if (!field.hasPresence() || field.hasDefaultValue() || message.hasField(field)) {
+        for (FieldDescriptor field : shownFieldsOf(message)) {
+            if (hasDefault(field) || message.hasField(field)) {
                 fields.put(field.getName(), of(field, message.getField(field)));
             }
         }
@@ -42,6 +50,30 @@ final class ProtobufMeaning {
         } catch (DateTimeException | ArithmeticException | NumberFormatException isNoValueOfItsType) {
             return fields;
         }
+    }
+
+    private static boolean hasDefault(FieldDescriptor field) {
+        return !field.hasPresence() || field.hasDefaultValue();
+    }
+
+    /** Returns the fields that are set or wanted. */
+    private Collection<FieldDescriptor> shownFieldsOf(Message message) {
+        Descriptor type = message.getDescriptorForType();
+        List<FieldDescriptor> all = type.getFields();
+        if (wanted.isAll() || all.size() <= Math.max(MOST_WELL_KNOWN_FIELDS, wanted.names().size())) {
+            return all;
+        }
+        Set<FieldDescriptor> shown = new LinkedHashSet<>(message.getAllFields().keySet());
+        boolean hasDefaults = false;
+        for (String name : wanted.names()) {
+            FieldDescriptor field = type.findFieldByName(name);
+            hasDefaults |= field != null && hasDefault(field) && shown.add(field);
+        }
+        if (hasDefaults) {
+            // One more field stands for the others, so that JSON with only some of the defaults is not equal to the message.
+            all.stream().filter(field -> hasDefault(field) && !shown.contains(field)).findFirst().ifPresent(shown::add);
+        }
+        return shown;
     }
 
     private static @Nullable Object wellKnown(String type, Map<String, @Nullable Object> fields) {
@@ -76,7 +108,7 @@ final class ProtobufMeaning {
         };
     }
 
-    private static @Nullable Object of(FieldDescriptor field, Object value) {
+    private @Nullable Object of(FieldDescriptor field, Object value) {
         if (value instanceof List<?> list) {
             return field.isMapField()
                     ? mapOf(field, list)
@@ -90,7 +122,7 @@ final class ProtobufMeaning {
         };
     }
 
-    private static Object mapOf(FieldDescriptor field, List<?> entries) {
+    private Object mapOf(FieldDescriptor field, List<?> entries) {
         FieldDescriptor key = field.getMessageType().findFieldByNumber(1);
         FieldDescriptor value = field.getMessageType().findFieldByNumber(2);
         Map<String, @Nullable Object> map = new TreeMap<>();

@@ -1,5 +1,6 @@
 package io.tidemark.registry.internal.format;
 
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import com.google.protobuf.AnyProto;
 import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
@@ -191,11 +192,11 @@ record ProtobufSchema(FileDescriptor file, String canonical, boolean hasDetails)
 
     @Override
     public String decode(byte[] payload) throws IOException {
-        return ProtobufData.decode(file, payload, false);
+        return ProtobufData.decode(file, payload, null);
     }
 
     @Override
-    public String interpret(byte[] payload) throws IOException {
-        return ProtobufData.decode(file, payload, true);
+    public String interpret(byte[] payload, WantedFields wanted) throws IOException {
+        return ProtobufData.decode(file, payload, wanted);
     }
 }

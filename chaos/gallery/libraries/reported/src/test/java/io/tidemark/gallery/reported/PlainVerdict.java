@@ -51,7 +51,7 @@ abstract class PlainVerdict {
 
     /** Fails unless the verdict holds. The script reads the result from the folder that it names in {@code reported.results}. */
     static void judge(ExactlyOnce test) throws Exception {
-        ExactlyOnceVerdict verdict = test.verdict();
+        ExactlyOnceVerdict verdict = test.stopAtFirstFinding().verdict();
         String results = System.getProperty("reported.results");
         if (results != null) {
             Files.writeString(Path.of(results, "report.txt"), verdict.report());
