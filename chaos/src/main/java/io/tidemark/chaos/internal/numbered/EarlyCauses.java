@@ -1,5 +1,8 @@
 package io.tidemark.chaos.internal.numbered;
 
+import io.tidemark.internal.nodes.account.Seek;
+import io.tidemark.ClusterAccount;
+import java.util.List;
 import io.tidemark.chaos.internal.engine.injection.Cure;
 import io.tidemark.chaos.internal.engine.injection.StepFaults;
 import io.tidemark.chaos.internal.engine.injection.Symptoms;
@@ -56,10 +59,21 @@ record EarlyCauses(LiveApplication live, RunState run) {
                     ? "if the application drops such records on purpose, say so with outputs(...)"
                     : "";
         }
-        return live.test.inputs().stream().noneMatch(live.traffic.topics()::isRead)
-                ? "the application has never fetched from " + live.test.inputs()
-                        + ". Pass the topic that it reads to from(...)"
-                : "the record was never delivered to the application. Set auto.offset.reset=earliest, so"
-                        + " that a new group reads the records that were sent before it joined";
+        if (live.test.inputs().stream().noneMatch(live.traffic.topics()::isRead)) {
+            return "the application has never fetched from " + live.test.inputs()
+                    + ". Pass the topic that it reads to from(...)";
+        }
+        return "the record was never delivered to the application. "
+                + (mayHaveBegunAtTheEnd()
+                        ? "Set auto.offset.reset=earliest, so that a new group reads the records that were sent before it joined"
+                        : "Look for a partition that stays paused, or a consumer that has stopped polling");
+    }
+
+    private boolean mayHaveBegunAtTheEnd() {
+        List<Seek.Origin> starts = ClusterAccount.of(live.test.cluster()).seeks().stream()
+                .filter(seek -> live.test.inputs().contains(seek.partition().topic()))
+                .map(Seek::origin)
+                .toList();
+        return starts.isEmpty() || starts.contains(Seek.Origin.LATEST);
     }
 }

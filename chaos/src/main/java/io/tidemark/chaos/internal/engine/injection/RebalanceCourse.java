@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.engine.injection;
 
+import java.time.Duration;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.chaos.internal.engine.injection.Reactions.Reaction;
 import io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * that they repair nothing. A peer leaves when its session is ended and its requests to the group are held, and joins when these arrive.
  */
 final class RebalanceCourse implements Course {
+    /** How long a request stays late after the work. A cooperative member works in a rebalance, and may commit that on a timer. */
+    private static final Duration UNTIL_LATE_COMMIT = Duration.ofSeconds(1);
+
     private final RebalanceSequence sequence;
     private final FaultInjector injector;
     private final Gateways gateways;
@@ -133,7 +137,7 @@ final class RebalanceCourse implements Course {
                 work.keepUntil(() -> true);
             }
         }
-        finish(work);
+        finish(work, isLate);
         return "met " + sequence.name().at(hit.request());
     }
 
@@ -213,12 +217,20 @@ final class RebalanceCourse implements Course {
     }
 
     /** Lets the member finish what it has in hand, and take the input behind it, before a peer gets any. */
-    private void finish(WorkState work) {
+    private void finish(WorkState work, boolean isRequestLate) {
         GatedMember member = work.member;
+        boolean mayWorkInRebalance = isRequestLate && membership == Membership.CLASSIC && sequence.work() == Work.IN_PROGRESS;
+        if (mayWorkInRebalance) {
+            member.activity.forgetInput();
+            injector.workload.sendMore();
+        }
         member.withhold(GatedMember.NO_INPUT);
         work.end();
         injector.waits.pause(Timing.REACTION.dividedBy(2));
         work.await(Timing.MOMENT, () -> member.activity.isQuietFor(Timing.REACTION.dividedBy(2)));
+        if (mayWorkInRebalance && !member.activity.newInput().isEmpty()) {
+            work.await(UNTIL_LATE_COMMIT, () -> false);
+        }
         member.activity.abandonBatch();
         if (membership == Membership.SHARE) {
             // A peer that is away may hold locks.
