@@ -112,6 +112,25 @@ class ShareGroupIT {
     }
 
     @Test
+    void anAbortedRecordIsNeverDeliveredAndAMarkerIsNoRecord() throws Exception {
+        try (Cluster own = Cluster.builder()
+                .topic("jobs")
+                .groupConfig("workers", "share.isolation.level", "read_committed")
+                .start()) {
+            own.transactions().open("shop", own.partition("jobs", 0), "cancelled").abort();
+            own.clients().producer(String.class, String.class).send(new ProducerRecord<>("jobs", "job")).get();
+            ShareConsumer<String, String> worker = own.clients().shareConsumer(String.class, String.class, Map.of("group.id", "workers"));
+            worker.subscribe(List.of("jobs"));
+            assertThat(poll(worker)).extracting(ConsumerRecord::value).containsExactly("job");
+            worker.commitSync();
+
+            GroupAssert group = assertThat(own.group("workers")).hasAccepted("jobs", 0, 2).hasDeliveryCount("jobs", 0, 0, 0);
+            assertThatThrownBy(() -> group.hasDeliveryCount("jobs", 0, 1, 1)).hasMessageContaining("the marker of a transaction");
+            assertThatThrownBy(() -> group.hasNotCommitted("jobs", 0)).hasMessageContaining("a share group has no offsets");
+        }
+    }
+
+    @Test
     void anAcknowledgementAfterTheEndOfItsLockDoesNotCount() throws Exception {
         produce(1);
         ShareConsumer<String, String> worker = join("worker");

@@ -111,7 +111,7 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
 
     /**
      * Verifies that the group has no committed offset for a partition. Passes from the creation of the group, usually by its first
-     * member, until its first commit there. Fails if the group does not exist; {@link #doesNotExist()} checks that. If the partition
+     * member, until its first commit there. Fails for a share group, and if the group does not exist; {@link #doesNotExist()} checks that. If the partition
      * does not exist, the test may still create it. If it never does, the test fails at its end.
      */
     public GroupAssert hasNotCommitted(String topic, int partition) {
@@ -126,7 +126,7 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
                 "none",
                 group -> group.committed().containsKey(name)
                         ? Long.toString(group.committed().get(name))
-                        : "none");
+                        : group.type().equals(GroupState.SHARE) ? "unknown, as a share group has no offsets; use hasStartOffset" : "none");
     }
 
     /**

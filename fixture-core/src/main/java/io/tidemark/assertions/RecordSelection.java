@@ -1,6 +1,5 @@
 package io.tidemark.assertions;
 
-import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.internal.content.records.ReplicaRecords;
 import java.util.function.Function;
 import io.tidemark.RunningTests;
@@ -22,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param isolation says which records of transactions count
  * @param test the test since whose start they were appended; null for any time
- * @param key the exact text of the key that they must have; null for any key
+ * @param key the key that they must have; null for any key
  * @param headers the headers that they must have
  */
-record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, @Nullable String key, List<Header> headers) {
+record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, @Nullable SelectedKey key, List<Header> headers) {
     static final RecordSelection DEFAULT = new RecordSelection(Isolation.ANY_OUTCOME, null, null, List.of());
 
     /** What to do about a topic with too many records. */
@@ -54,8 +53,8 @@ record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, @N
         return new RecordSelection(isolation, begun, key, headers);
     }
 
-    RecordSelection withKey(String text) {
-        return new RecordSelection(isolation, test, text, headers);
+    RecordSelection withKey(SelectedKey other) {
+        return new RecordSelection(isolation, test, other, headers);
     }
 
     RecordSelection with(Header header) {
@@ -76,7 +75,7 @@ record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, @N
 
     /** Returns the words that follow the name of the topic in a message. */
     String suffix() {
-        return (key == null ? "" : " with the key " + Difference.shortened(key))
+        return (key == null ? "" : " with the key " + key.shown())
                 + (headers.isEmpty() ? "" : " with the headers " + Difference.shown(headers))
                 + (test == null ? "" : " since the test began");
     }
@@ -96,7 +95,7 @@ record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, @N
     }
 
     private boolean hasKey(ReplicaRecord record) {
-        return key == null || key.equals(ReplicaRecords.exactKey(record));
+        return key == null || key.matches().test(record);
     }
 
     private boolean hasHeaders(ReplicaRecord record) {
@@ -132,7 +131,7 @@ record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, @N
     private String othersIn(List<ReadableLog> logs) {
         return (key == null
                         ? ""
-                        : others(logs, "keys", record -> !hasKey(record), record -> RecordText.printed(ReplicaRecords.exactKey(record))))
+                        : others(logs, "keys", record -> !hasKey(record), record -> SelectedKey.shown(ReplicaRecords.exactKey(record))))
                 + (headers.isEmpty()
                         ? ""
                         : others(logs, "headers", record -> hasKey(record) && !hasHeaders(record), ReplicaRecord::headers));

@@ -94,7 +94,7 @@ public final class RecordsAssert<K, V> {
 
     /**
      * Verifies the values of all records like {@link #hasValues}, but in this order. It fails if the records are in several partitions,
-     * between which Kafka keeps no order. To select records that have an order, use {@link TopicAssert#withKey}.
+     * between which Kafka keeps no order. To select records that have an order, use {@link TopicAssert#withKey(String)}.
      */
     @SafeVarargs
     @SuppressWarnings("varargs") // The array is only read.

@@ -1,5 +1,7 @@
 package io.tidemark.assertions;
 
+import io.tidemark.state.PartitionState;
+import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterAccount;
 import io.tidemark.GroupHandle;
 import io.tidemark.assertions.Verdict.Met;
@@ -44,9 +46,16 @@ record SharedRecord(GroupHandle group, String topic, int partition, long offset)
 
     private Seen look(GroupState state) {
         SharePartitionState deliveries = group.sharePartitions().get(topic + "-" + partition);
-        String topicId = group.cluster().partition(topic, partition).snapshot().topicId();
+        PartitionState log = group.cluster().partition(topic, partition).snapshot();
+        if (log.leader().isPresent()
+                && !ClusterAccount.logOf(group.cluster(), log)
+                        .from(offset)
+                        .below(offset + 1)
+                        .forEachBatchWhile((batch, _) -> !batch.isControl() || batch.baseOffset() != offset)) {
+            throw new IllegalArgumentException(place() + " is no record, but the marker of a transaction");
+        }
         AccountKeeper keeper = ClusterAccount.keeperOf(group.cluster());
-        When recreated = keeper.recreations(Map.of(topic, topicId)).get(topic);
+        When recreated = keeper.recreations(Map.of(topic, log.topicId())).get(topic);
         Collection<ClientProfile> clients = keeper.copy().clients().values();
         TopicPartition place = new TopicPartition(topic, partition);
         return new Seen(
@@ -95,9 +104,10 @@ record SharedRecord(GroupHandle group, String topic, int partition, long offset)
             if (!hasAllSince(seen, last)) {
                 return new Unknown(FORGOTTEN);
             }
-            // The group may have begun behind the record, or have finished it before this cluster was started or reset.
-            return last.map(step -> compare(count, step.deliveryCount()))
-                    .orElse(new NotYet("unknown, as the group is past this record, and no delivery of it was seen"));
+            if (last.isEmpty() && ClusterInternals.running(group.cluster()).spec().source() != null) {
+                return new NotYet("unknown, as the group may have finished this record before its data was saved");
+            }
+            return compare(count, last.map(ShareStep::deliveryCount).orElse(0));
         });
     }
 

@@ -188,18 +188,28 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * <pre>{@code
      * assertThat(cluster.topic("orders")).isProcessed();
      * }</pre>
+     *
+     * @throws IllegalStateException after {@code throughout}, {@code withKey} or {@code withHeader}, to which the proof cannot be limited
      */
     public TopicAssert isProcessed() {
-        isNotNull();
-        whenProcessed(actual.name()).exists();
+        whenItselfProcessed().exists();
         return this;
     }
 
     /** Waits like {@link #isProcessed()}, but only for the named groups, as {@link #byGroups} does. */
     public TopicAssert isProcessedBy(String groupId, String... moreGroupIds) {
-        isNotNull();
-        whenProcessed(actual.name()).byGroups(groupId, moreGroupIds).exists();
+        whenItselfProcessed().byGroups(groupId, moreGroupIds).exists();
         return this;
+    }
+
+    private TopicAssert whenItselfProcessed() {
+        isNotNull();
+        if (patience() instanceof Throughout || selection.isByContent()) {
+            onUse.run();
+            throw new IllegalStateException("isProcessed() waits once for all records of " + actual.name()
+                    + ". Remove throughout(...), withKey(...) and withHeader(...) before it");
+        }
+        return whenProcessed(actual.name());
     }
 
     @Override
@@ -288,7 +298,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
 
     /**
      * Makes the following assertions check only the records with this key. The key is UTF-8 text, or the JSON of a key that has a schema
-     * in the cluster's registry.
+     * in the cluster's registry. The assertions fail if the topic has a key that is no text; use {@link #withKey(byte[])} then.
      *
      * <pre>{@code
      * // fails if this order has no bill, or two
@@ -298,12 +308,21 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      * @throws IllegalStateException if the chain has selected a key already
      */
     public TopicAssert withKey(String key) {
+        return with(SelectedKey.of(Objects.requireNonNull(key, "key")));
+    }
+
+    /** Selects like {@link #withKey(String)} the records whose key has these bytes, for example those from a {@code LongSerializer}. */
+    public TopicAssert withKey(byte[] key) {
+        return with(SelectedKey.of(key));
+    }
+
+    private TopicAssert with(SelectedKey key) {
         if (selection.key() != null) {
             onUse.run();
             throw new IllegalStateException("A record has only one key, so withKey(...) cannot follow withKey(...)."
                     + " Begin a new assertion for each key");
         }
-        return of(selection.withKey(Objects.requireNonNull(key, "key")));
+        return of(selection.withKey(key));
     }
 
     private TopicAssert of(RecordSelection selected) {

@@ -31,7 +31,7 @@ final class TypedValues {
 
         @Override
         public String toString() {
-            return RecordText.printed(content);
+            return content == null ? "<tombstone>" : RecordText.line(RecordText.printed(content));
         }
     }
 
@@ -103,7 +103,7 @@ final class TypedValues {
                         records,
                         new Never(
                                 counted + " in the partitions " + Difference.shown(partitions),
-                                "Kafka keeps no order between partitions; use withKey(key), or hasValues(...)"));
+                                "Kafka keeps no order between partitions; use hasValues(...), or select a key that is in one partition"));
             }
             Sample missing = missing();
             if (missing.count() + unexpected.count() > 0) {
@@ -111,7 +111,10 @@ final class TypedValues {
                         records,
                         new NotYet(counted
                                 + Difference.line("missing", missing)
-                                + Difference.line("unexpected", unexpected)));
+                                + Difference.line("unexpected", unexpected)
+                                + (missing.count() == 0 || unexpected.count() == 0
+                                        ? ""
+                                        : Difference.inside(missing.first().getFirst(), unexpected.first().getFirst()))));
             }
             return firstOutOfOrder.isEmpty()
                     ? null
