@@ -19,7 +19,7 @@
     <micronaut.version>3.7.3</micronaut.version>
     <kafka.clients.version>2.8.2</kafka.clients.version>
     <half>unseen</half>
-    <found>false</found>
+    <found>true</found>
   </properties>
 
   <dependencies>

@@ -19,7 +19,7 @@
     <!-- A client of the time of these releases. -->
     <kafka.clients.version>3.0.2</kafka.clients.version>
     <half>first</half>
-    <found>false</found>
+    <found>true</found>
   </properties>
 
   <dependencies>

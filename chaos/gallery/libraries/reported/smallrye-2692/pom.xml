@@ -18,7 +18,7 @@
     <latest.version></latest.version>
     <kafka.clients.version>3.7.1</kafka.clients.version>
     <half>unseen</half>
-    <found>false</found>
+    <found>true</found>
   </properties>
 
   <dependencies>

@@ -17,7 +17,7 @@
     <mended.version>4.1.2</mended.version>
     <latest.version>4.2.1</latest.version>
     <half>unseen</half>
-    <found>false</found>
+    <found>true</found>
   </properties>
 
   <dependencies>

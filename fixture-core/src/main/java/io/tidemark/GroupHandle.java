@@ -1,8 +1,5 @@
 package io.tidemark;
 
-import io.tidemark.internal.support.text.RecordText;
-import io.tidemark.internal.observe.inspection.LostCommits;
-import io.tidemark.internal.observe.inspection.GroupInspection.Committed;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.broker.types.InternalTopics;
@@ -11,6 +8,8 @@ import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.node.ClusterView;
 import io.tidemark.internal.nodes.node.Readiness;
 import io.tidemark.internal.observe.inspection.GroupInspection;
+import io.tidemark.internal.observe.inspection.GroupInspection.Committed;
+import io.tidemark.internal.observe.inspection.LostCommits;
 import io.tidemark.internal.observe.inspection.PartitionInspection;
 import io.tidemark.internal.observe.inspection.ReadPositions;
 import io.tidemark.internal.observe.inspection.Selection;
@@ -20,6 +19,7 @@ import io.tidemark.internal.observe.inspection.SubscribedGroup;
 import io.tidemark.internal.observe.timeline.GroupTimeline;
 import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.internal.support.names.MissingName;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.internal.support.waiting.Deadline;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.OffsetCommit;
@@ -107,7 +107,9 @@ public final class GroupHandle {
 
     boolean surelyLacksCommit(String topic, int partition) {
         ClusterView view = settle();
-        return commitOf(view, topic, partition).filter(commit -> commit.offset() < 0).isPresent()
+        return commitOf(view, topic, partition)
+                        .filter(commit -> commit.offset() < 0)
+                        .isPresent()
                 && GroupInspection.isListed(cluster.members(), view, groupId);
     }
 
@@ -119,7 +121,9 @@ public final class GroupHandle {
         String name = topic + "-" + partition;
         ClusterView view = cluster.settling().await(Selection.partition(topic, partition));
         PartitionState state = view.partitionNamed(name);
-        return state != null && ClusterView.hasLeaderInOffice(state) && LostCommits.isSurelyKept(cluster.members(), state, commit)
+        return state != null
+                        && ClusterView.hasLeaderInOffice(state)
+                        && LostCommits.isSurelyKept(cluster.members(), state, commit)
                 ? OptionalLong.of(lagFrom(view, name, commit.offset()))
                 : OptionalLong.empty();
     }

@@ -135,7 +135,8 @@ class LookCostIT {
             assertThat(cost.replicas()).isLessThan(MANY);
         });
         assertThatThrownBy(() -> assertThat(billing).hasLag("orders", 3, 0)).hasMessageContaining("but it was:\n  1");
-        assertThatThrownBy(() -> assertThat(billing).hasNotCommitted("orders", 3)).hasMessageContaining("but it was:\n  0");
+        assertThatThrownBy(() -> assertThat(billing).hasNotCommitted("orders", 3))
+                .hasMessageContaining("but it was:\n  0");
         assertThatThrownBy(() -> assertThat(cluster.group("biling")).hasNotCommitted("bills", 0))
                 .hasMessageContaining("there is no such group");
     }

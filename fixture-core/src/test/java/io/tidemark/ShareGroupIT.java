@@ -1,12 +1,11 @@
 package io.tidemark;
 
-import io.tidemark.assertions.GroupAssert;
-import java.util.Optional;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.tidemark.assertions.GroupAssert;
 import io.tidemark.clients.ShareConsumers;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.SharePartitionState.InFlight;
@@ -15,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -117,16 +117,25 @@ class ShareGroupIT {
                 .topic("jobs")
                 .groupConfig("workers", "share.isolation.level", "read_committed")
                 .start()) {
-            own.transactions().open("shop", own.partition("jobs", 0), "cancelled").abort();
-            own.clients().producer(String.class, String.class).send(new ProducerRecord<>("jobs", "job")).get();
-            ShareConsumer<String, String> worker = own.clients().shareConsumer(String.class, String.class, Map.of("group.id", "workers"));
+            own.transactions()
+                    .open("shop", own.partition("jobs", 0), "cancelled")
+                    .abort();
+            own.clients()
+                    .producer(String.class, String.class)
+                    .send(new ProducerRecord<>("jobs", "job"))
+                    .get();
+            ShareConsumer<String, String> worker =
+                    own.clients().shareConsumer(String.class, String.class, Map.of("group.id", "workers"));
             worker.subscribe(List.of("jobs"));
             assertThat(poll(worker)).extracting(ConsumerRecord::value).containsExactly("job");
             worker.commitSync();
 
-            GroupAssert group = assertThat(own.group("workers")).hasAccepted("jobs", 0, 2).hasDeliveryCount("jobs", 0, 0, 0);
-            assertThatThrownBy(() -> group.hasDeliveryCount("jobs", 0, 1, 1)).hasMessageContaining("the marker of a transaction");
-            assertThatThrownBy(() -> group.hasNotCommitted("jobs", 0)).hasMessageContaining("a share group has no offsets");
+            GroupAssert group =
+                    assertThat(own.group("workers")).hasAccepted("jobs", 0, 2).hasDeliveryCount("jobs", 0, 0, 0);
+            assertThatThrownBy(() -> group.hasDeliveryCount("jobs", 0, 1, 1))
+                    .hasMessageContaining("the marker of a transaction");
+            assertThatThrownBy(() -> group.hasNotCommitted("jobs", 0))
+                    .hasMessageContaining("a share group has no offsets");
         }
     }
 

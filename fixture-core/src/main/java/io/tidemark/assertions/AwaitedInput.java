@@ -1,9 +1,5 @@
 package io.tidemark.assertions;
 
-import io.tidemark.internal.support.text.RecordText;
-import java.util.stream.Stream;
-import java.util.LinkedHashSet;
-import java.util.LinkedHashMap;
 import io.tidemark.ClusterWork;
 import io.tidemark.TopicHandle;
 import io.tidemark.assertions.Verdict.Met;
@@ -14,14 +10,18 @@ import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.internal.observe.quiet.NotProcessed;
 import io.tidemark.internal.observe.quiet.Obstacle;
 import io.tidemark.internal.observe.quiet.Obstacle.Weight;
+import io.tidemark.internal.support.text.RecordText;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +33,8 @@ import org.slf4j.LoggerFactory;
  */
 record AwaitedInput(List<String> topics, List<String> groups) {
     private static final Logger LOG = LoggerFactory.getLogger(AwaitedInput.class);
-    private static final String NAME_THE_GROUPS = "name the groups that count: whenProcessed(...).byGroups(...), or isProcessedBy(...).";
+    private static final String NAME_THE_GROUPS =
+            "name the groups that count: whenProcessed(...).byGroups(...), or isProcessedBy(...).";
 
     /** Longer than usual, because each check asks for the state of all groups, and counts the records that they have left. */
     private static final Duration INTERVAL = Duration.ofMillis(10);
@@ -144,7 +145,9 @@ record AwaitedInput(List<String> topics, List<String> groups) {
                 .collect(Collectors.groupingBy(
                         Obstacle::kind,
                         LinkedHashMap::new,
-                        Collectors.mapping(obstacle -> RecordText.line(obstacle.text()), Collectors.toCollection(LinkedHashSet::new))))
+                        Collectors.mapping(
+                                obstacle -> RecordText.line(obstacle.text()),
+                                Collectors.toCollection(LinkedHashSet::new))))
                 .values()
                 .stream()
                 .flatMap(texts -> Stream.concat(

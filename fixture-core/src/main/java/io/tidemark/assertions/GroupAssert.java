@@ -1,16 +1,14 @@
 package io.tidemark.assertions;
 
-import io.tidemark.ClusterWork;
-import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
-import io.tidemark.internal.nodes.account.ShareStep;
 import io.tidemark.Cluster;
+import io.tidemark.ClusterWork;
 import io.tidemark.GroupHandle;
 import io.tidemark.assertions.GroupLag.Lag;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.backend.Capability;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.nodes.account.ShareStep;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.SharePartitionState;
 import io.tidemark.state.StreamsGroupState;
@@ -19,7 +17,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.SortedMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -126,7 +126,9 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
                 "none",
                 group -> group.committed().containsKey(name)
                         ? Long.toString(group.committed().get(name))
-                        : group.type().equals(GroupState.SHARE) ? "unknown, as a share group has no offsets; use hasStartOffset" : "none");
+                        : group.type().equals(GroupState.SHARE)
+                                ? "unknown, as a share group has no offsets; use hasStartOffset"
+                                : "none");
     }
 
     /**
@@ -211,7 +213,8 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
      */
     public GroupAssert hasLag(String topic, int partition, long records) {
         String name = topic + "-" + partition;
-        if (passesByOnePartition(() -> ClusterWork.lagBehindCommit(actual, topic, partition).equals(OptionalLong.of(records)))) {
+        if (passesByOnePartition(
+                () -> ClusterWork.lagBehindCommit(actual, topic, partition).equals(OptionalLong.of(records)))) {
             return this;
         }
         return checkLag("lag in " + name, records, name::equals, lag -> lag.by().getOrDefault(name, -1L));

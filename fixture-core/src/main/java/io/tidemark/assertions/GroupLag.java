@@ -1,6 +1,5 @@
 package io.tidemark.assertions;
 
-import java.util.Comparator;
 import io.tidemark.ClusterWork;
 import io.tidemark.GroupHandle;
 import io.tidemark.assertions.Verdict.Met;
@@ -8,6 +7,7 @@ import io.tidemark.assertions.Verdict.NotYet;
 import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.internal.observe.timeline.Period;
 import io.tidemark.state.GroupState;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -44,7 +44,8 @@ final class GroupLag {
                                                     + ", by partition {" + byPartition(lag) + "}"
                                                     + (lag.behindLostCommits().isEmpty()
                                                             ? ""
-                                                            : "; the commits in " + Difference.shown(lag.behindLostCommits())
+                                                            : "; the commits in "
+                                                                    + Difference.shown(lag.behindLostCommits())
                                                                     + " are for records that a truncation has removed or that never existed, so its consumer goes back"));
                         },
                         lag -> records == 0 ? adviceOn((Lag) lag) : "")
@@ -58,7 +59,10 @@ final class GroupLag {
     private static String byPartition(Lag lag) {
         boolean isLong = lag.by().size() > Difference.MOST_SHOWN;
         return Difference.joined(
-                lag.by().entrySet().stream().sorted(Comparator.comparing(each -> isLong && each.getValue() == 0)).toList(), ", ");
+                lag.by().entrySet().stream()
+                        .sorted(Comparator.comparing(each -> isLong && each.getValue() == 0))
+                        .toList(),
+                ", ");
     }
 
     private static String adviceOn(Lag lag) {

@@ -1,16 +1,16 @@
 package io.tidemark.assertions;
 
-import io.tidemark.broker.text.JsonValue.JsonObject;
-import io.tidemark.broker.text.JsonValue.JsonArray;
-import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.assertions.RecordCheck.Claim;
 import io.tidemark.assertions.RecordReading.Unreadable;
 import io.tidemark.broker.text.JsonReader;
 import io.tidemark.broker.text.JsonValue;
+import io.tidemark.broker.text.JsonValue.JsonArray;
 import io.tidemark.broker.text.JsonValue.JsonEither;
 import io.tidemark.broker.text.JsonValue.JsonLiteral;
+import io.tidemark.broker.text.JsonValue.JsonObject;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.content.records.HeapBudget;
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.internal.support.json.JsonIndex;
 import io.tidemark.internal.support.json.JsonMatching;
 import io.tidemark.internal.support.json.Pairing;
@@ -79,25 +79,22 @@ public final class JsonValuesAssert {
     public JsonValuesAssert contains(@Nullable String @Nullable ... json) {
         List<JsonValue> expected = atLeastOne(json);
         JsonIndex index = new JsonIndex(expected, matching);
-        return verify(
-                "with each of ", expected, false, reading -> new TypedTally<>(name(), reading) {
-                    private final JsonIndex.Search search = index.search();
+        return verify("with each of ", expected, false, reading -> new TypedTally<>(name(), reading) {
+            private final JsonIndex.Search search = index.search();
 
-                    @Override
-                    void take(TypedRecord<Boolean, JsonValue> record, ReplicaRecord stored) {
-                        search.add(valueOf(record));
-                    }
+            @Override
+            void take(TypedRecord<Boolean, JsonValue> record, ReplicaRecord stored) {
+                search.add(valueOf(record));
+            }
 
-                    @Override
-                    @Nullable
-                    Miss judge(TopicRecords records) {
-                        List<JsonValue> missing = search.missing();
-                        JsonMiss miss = new JsonMiss(name(), matching, missing);
-                        return missing.isEmpty()
-                                ? null
-                                : miss.of(records, () -> replay(records, reading, miss::compare));
-                    }
-                });
+            @Override
+            @Nullable
+            Miss judge(TopicRecords records) {
+                List<JsonValue> missing = search.missing();
+                JsonMiss miss = new JsonMiss(name(), matching, missing);
+                return missing.isEmpty() ? null : miss.of(records, () -> replay(records, reading, miss::compare));
+            }
+        });
     }
 
     /**
@@ -166,27 +163,29 @@ public final class JsonValuesAssert {
     public JsonValuesAssert doesNotContain(@Nullable String @Nullable ... json) {
         List<JsonValue> unwanted = atLeastOne(json);
         JsonIndex index = new JsonIndex(unwanted, matching);
-        return verify(
-                "without any of ", unwanted, true, reading -> new TypedTally<>(name(), reading) {
-                    private final JsonMiss found = new JsonMiss(name(), matching, List.of());
+        return verify("without any of ", unwanted, true, reading -> new TypedTally<>(name(), reading) {
+            private final JsonMiss found = new JsonMiss(name(), matching, List.of());
 
-                    @Override
-                    void take(TypedRecord<Boolean, JsonValue> record, ReplicaRecord stored) {
-                        if (index.hasMatchFor(valueOf(record))) {
-                            found.addUnexpected(record);
-                        }
-                    }
+            @Override
+            void take(TypedRecord<Boolean, JsonValue> record, ReplicaRecord stored) {
+                if (index.hasMatchFor(valueOf(record))) {
+                    found.addUnexpected(record);
+                }
+            }
 
-                    @Override
-                    @Nullable
-                    Miss judge(TopicRecords records) {
-                        return found.hasUnexpected() ? found.of(records, () -> {}) : null;
-                    }
-                });
+            @Override
+            @Nullable
+            Miss judge(TopicRecords records) {
+                return found.hasUnexpected() ? found.of(records, () -> {}) : null;
+            }
+        });
     }
 
     private JsonValuesAssert verify(
-            String relation, List<JsonValue> given, boolean isAboutAll, Function<RecordReading<Boolean, JsonValue>, Tally> tallies) {
+            String relation,
+            List<JsonValue> given,
+            boolean isAboutAll,
+            Function<RecordReading<Boolean, JsonValue>, Tally> tallies) {
         Set<String> names = new HashSet<>();
         given.forEach(value -> addFieldNames(value, names));
         RecordCheck.verify(
@@ -194,7 +193,8 @@ public final class JsonValuesAssert {
                 () -> RecordReading.ofJson(topic.handle().cluster(), new WantedFields(names, false)),
                 new Claim<>(
                         "JSON values",
- relation + Difference.shown(given)
+                        relation
+                                + Difference.shown(given)
                                 + (matching.ignoresExtraFields() ? ", ignoring extra fields" : "")
                                 + (matching.ignoresArrayOrder() ? ", ignoring the order in arrays" : ""),
                         isAboutAll,

@@ -1,6 +1,5 @@
 package io.tidemark.assertions;
 
-import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterWork;
 import io.tidemark.broker.text.JsonReader;
@@ -9,6 +8,7 @@ import io.tidemark.clients.KafkaReaders;
 import io.tidemark.internal.clients.PartReader;
 import io.tidemark.internal.content.logged.RootCause;
 import io.tidemark.internal.modules.RegistryAccess;
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.internal.nodes.account.Mismatch;
 import io.tidemark.internal.support.failures.CauseChain;
 import io.tidemark.internal.support.json.JsonForms;
@@ -158,7 +158,12 @@ final class RecordReading<K, V> implements AutoCloseable {
 
     /** Returns null unless the data has a schema by which it means something else than its stored text. */
     private static @Nullable JsonValue formsOf(
-            RegistryAccess access, String topic, ReplicaRecord record, boolean isKey, String stored, WantedFields wanted) {
+            RegistryAccess access,
+            String topic,
+            ReplicaRecord record,
+            boolean isKey,
+            String stored,
+            WantedFields wanted) {
         String meant = access.registry()
                 .flatMap(registry -> registry.interpret(topic, record, isKey, wanted))
                 .orElse(stored);

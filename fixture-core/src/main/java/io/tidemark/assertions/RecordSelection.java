@@ -1,9 +1,8 @@
 package io.tidemark.assertions;
 
-import io.tidemark.internal.content.records.ReplicaRecords;
-import java.util.function.Function;
 import io.tidemark.RunningTests;
 import io.tidemark.internal.content.files.RecordScan;
+import io.tidemark.internal.content.records.ReplicaRecords;
 import io.tidemark.internal.observe.inspection.ReadableLog;
 import io.tidemark.state.ReplicaRecord;
 import io.tidemark.state.ReplicaRecord.Header;
@@ -13,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param key the key that they must have; null for any key
  * @param headers the headers that they must have
  */
-record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, @Nullable SelectedKey key, List<Header> headers) {
+record RecordSelection(
+        Isolation isolation,
+        RunningTests.@Nullable Test test,
+        @Nullable SelectedKey key,
+        List<Header> headers) {
     static final RecordSelection DEFAULT = new RecordSelection(Isolation.ANY_OUTCOME, null, null, List.of());
 
     /** What to do about a topic with too many records. */
@@ -131,13 +135,25 @@ record RecordSelection(Isolation isolation, RunningTests.@Nullable Test test, @N
     private String othersIn(List<ReadableLog> logs) {
         return (key == null
                         ? ""
-                        : others(logs, "keys", record -> !hasKey(record), record -> SelectedKey.shown(ReplicaRecords.exactKey(record))))
+                        : others(
+                                logs,
+                                "keys",
+                                record -> !hasKey(record),
+                                record -> SelectedKey.shown(ReplicaRecords.exactKey(record))))
                 + (headers.isEmpty()
                         ? ""
-                        : others(logs, "headers", record -> hasKey(record) && !hasHeaders(record), ReplicaRecord::headers));
+                        : others(
+                                logs,
+                                "headers",
+                                record -> hasKey(record) && !hasHeaders(record),
+                                ReplicaRecord::headers));
     }
 
-    private String others(List<ReadableLog> logs, String what, Predicate<ReplicaRecord> differs, Function<ReplicaRecord, Object> part) {
+    private String others(
+            List<ReadableLog> logs,
+            String what,
+            Predicate<ReplicaRecord> differs,
+            Function<ReplicaRecord, Object> part) {
         Set<Object> examples = new LinkedHashSet<>();
         Predicate<ReplicaRecord> isOther = record -> {
             boolean isLeftOut = differs.test(record);

@@ -1,6 +1,5 @@
 package io.tidemark.assertions;
 
-import org.jspecify.annotations.Nullable;
 import io.tidemark.assertions.RecordCheck.Claim;
 import io.tidemark.broker.types.ApiStatus;
 import java.util.Objects;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.assertj.core.api.ListAssert;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes the deserialized records of a topic to assertions of AssertJ. They are given as a lambda, so that they can be

@@ -1,8 +1,7 @@
 package io.tidemark.assertions;
 
-import io.tidemark.state.PartitionState;
-import io.tidemark.ClusterInternals;
 import io.tidemark.ClusterAccount;
+import io.tidemark.ClusterInternals;
 import io.tidemark.GroupHandle;
 import io.tidemark.assertions.Verdict.Met;
 import io.tidemark.assertions.Verdict.NotYet;
@@ -14,6 +13,7 @@ import io.tidemark.internal.nodes.account.ShareStep;
 import io.tidemark.internal.nodes.account.ShareStep.Type;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.state.GroupState;
+import io.tidemark.state.PartitionState;
 import io.tidemark.state.SharePartitionState;
 import java.util.Collection;
 import java.util.Comparator;
@@ -33,7 +33,11 @@ record SharedRecord(GroupHandle group, String topic, int partition, long offset)
      * @param steps those that concern the record, the oldest first
      * @param gapEnd a moment before which steps were dropped; null if all are kept
      */
-    record Seen(GroupState state, @Nullable SharePartitionState deliveries, List<ShareStep> steps, @Nullable When gapEnd) {
+    record Seen(
+            GroupState state,
+            @Nullable SharePartitionState deliveries,
+            List<ShareStep> steps,
+            @Nullable When gapEnd) {
         @Override
         public String toString() {
             return state + (deliveries == null ? "" : "\n  " + deliveries);
@@ -96,7 +100,12 @@ record SharedRecord(GroupHandle group, String topic, int partition, long offset)
                 return new NotYet("none, as the group does not read this partition");
             }
             if (offset >= deliveries.startOffset()) {
-                return compare(count, deliveries.inFlight(offset).map(SharePartitionState.InFlight::deliveryCount).orElse(0));
+                return compare(
+                        count,
+                        deliveries
+                                .inFlight(offset)
+                                .map(SharePartitionState.InFlight::deliveryCount)
+                                .orElse(0));
             }
             Optional<ShareStep> last = seen.steps().reversed().stream()
                     .filter(step -> step.type() == Type.ACQUIRED)
@@ -104,7 +113,8 @@ record SharedRecord(GroupHandle group, String topic, int partition, long offset)
             if (!hasAllSince(seen, last)) {
                 return new Unknown(FORGOTTEN);
             }
-            if (last.isEmpty() && ClusterInternals.running(group.cluster()).spec().source() != null) {
+            if (last.isEmpty()
+                    && ClusterInternals.running(group.cluster()).spec().source() != null) {
                 return new NotYet("unknown, as the group may have finished this record before its data was saved");
             }
             return compare(count, last.map(ShareStep::deliveryCount).orElse(0));
@@ -117,7 +127,8 @@ record SharedRecord(GroupHandle group, String topic, int partition, long offset)
 
     private static boolean hasAllSince(Seen seen, Optional<ShareStep> step) {
         When gapEnd = seen.gapEnd();
-        return gapEnd == null || step.filter(one -> !one.when().isBefore(gapEnd)).isPresent();
+        return gapEnd == null
+                || step.filter(one -> !one.when().isBefore(gapEnd)).isPresent();
     }
 
     private static Verdict compare(int expected, int actual) {
@@ -133,7 +144,9 @@ record SharedRecord(GroupHandle group, String topic, int partition, long offset)
     }
 
     private static String textOf(ShareStep step) {
-        return wordOf(step.type()) + (step.type() == Type.ACQUIRED ? " to " : " by ") + step.clientId()
+        return wordOf(step.type())
+                + (step.type() == Type.ACQUIRED ? " to " : " by ")
+                + step.clientId()
                 + (step.isConfirmed() ? "" : ", which the broker has refused or not answered yet");
     }
 }

@@ -114,7 +114,9 @@ final class TypedValues {
                                 + Difference.line("unexpected", unexpected)
                                 + (missing.count() == 0 || unexpected.count() == 0
                                         ? ""
-                                        : Difference.inside(missing.first().getFirst(), unexpected.first().getFirst()))));
+                                        : Difference.inside(
+                                                missing.first().getFirst(),
+                                                unexpected.first().getFirst()))));
             }
             return firstOutOfOrder.isEmpty()
                     ? null

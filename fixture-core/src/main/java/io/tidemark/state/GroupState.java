@@ -1,8 +1,8 @@
 package io.tidemark.state;
 
+import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.support.text.Listing;
 import io.tidemark.internal.support.text.RecordText;
-import io.tidemark.broker.types.ApiStatus;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -112,9 +112,11 @@ public record GroupState(
     /** Returns several lines: the group with its first offsets, then each member. */
     @Override
     public String toString() {
-        StringBuilder text = new StringBuilder(type + " group " + RecordText.line(groupId) + ": " + state + " on broker " + coordinator
+        StringBuilder text = new StringBuilder(type + " group " + RecordText.line(groupId) + ": " + state
+                + " on broker " + coordinator
                 + (epochs == null ? "" : ", epoch " + epochs.group() + ", assignment epoch " + epochs.assignment())
-                + (protocol.isEmpty() ? "" : ", assignor " + protocol) + ", members " + members.size() + ", committed {" + Listing.of(committed.entrySet(), MOST_SHOWN) + "}");
+                + (protocol.isEmpty() ? "" : ", assignor " + protocol) + ", members " + members.size() + ", committed {"
+                + Listing.of(committed.entrySet(), MOST_SHOWN) + "}");
         members.forEach(member -> text.append("\n  ").append(member));
         return text.toString();
     }

@@ -1,7 +1,7 @@
 package io.tidemark.state;
 
-import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.broker.types.ApiStatus;
+import io.tidemark.internal.support.text.RecordText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -75,7 +75,8 @@ public record TransactionSnapshot(
     /** Returns one line with all values. */
     @Override
     public String toString() {
-        return "transactional id " + RecordText.line(transactionalId) + ": " + state + " on broker " + coordinator + ", producer id "
+        return "transactional id " + RecordText.line(transactionalId) + ": " + state + " on broker " + coordinator
+                + ", producer id "
                 + producerId + ", producer epoch " + producerEpoch + ", timeout " + timeout.toMillis() + " ms"
                 + startTime.map(start -> ", open since " + start).orElse("") + ", partitions " + partitions;
     }

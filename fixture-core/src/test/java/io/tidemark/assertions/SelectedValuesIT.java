@@ -1,13 +1,13 @@
 package io.tidemark.assertions;
 
-import java.time.Duration;
-import java.nio.ByteBuffer;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.tidemark.Cluster;
 import io.tidemark.TopicHandle;
+import java.nio.ByteBuffer;
+import java.time.Duration;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,17 +58,24 @@ class SelectedValuesIT {
     @Test
     void aKeyThatIsNoTextNeedsItsBytes() throws Exception {
         String name = cluster.createTopic(_ -> {});
-        cluster.clients().producer(Long.class, String.class).send(new ProducerRecord<>(name, 42L, "paid")).get();
+        cluster.clients()
+                .producer(Long.class, String.class)
+                .send(new ProducerRecord<>(name, 42L, "paid"))
+                .get();
 
-        assertThat(cluster.topic(name)).withKey(ByteBuffer.allocate(8).putLong(42).array()).hasValues("paid");
+        assertThat(cluster.topic(name))
+                .withKey(ByteBuffer.allocate(8).putLong(42).array())
+                .hasValues("paid");
         assertThatThrownBy(() -> assertThat(cluster.topic(name)).withKey("42").hasNoRecords())
                 .hasMessageContaining("(long) 42, which is no text");
     }
 
     @Test
     void theProofOfProcessingIsNeitherNarrowedNorRepeated() {
-        assertThatThrownBy(() -> assertThat(bills).withKey("ann").isProcessed()).isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> assertThat(bills).throughout(Duration.ofSeconds(1)).isProcessedBy("billing"))
+        assertThatThrownBy(() -> assertThat(bills).withKey("ann").isProcessed())
+                .isInstanceOf(IllegalStateException.class);
+        assertThatThrownBy(() ->
+                        assertThat(bills).throughout(Duration.ofSeconds(1)).isProcessedBy("billing"))
                 .isInstanceOf(IllegalStateException.class);
     }
 

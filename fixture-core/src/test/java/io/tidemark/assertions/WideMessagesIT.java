@@ -75,7 +75,8 @@ class WideMessagesIT {
         String groupId = "billing\u202E\nFORGED";
         commit(groupId, 0);
 
-        Throwable failure = catchThrowable(() -> assertThat(cluster.group(groupId)).hasMembers(1));
+        Throwable failure =
+                catchThrowable(() -> assertThat(cluster.group(groupId)).hasMembers(1));
 
         Evidence evidence = Evidence.of(cluster, groupId, failure);
         assertThat(evidence.title() + evidence.description() + evidence.findings() + evidence.lastEvents() + failure)

@@ -1,15 +1,15 @@
 package io.tidemark.junit5;
 
-import io.tidemark.assertions.TidemarkAssertions;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.Cluster;
+import io.tidemark.assertions.TidemarkAssertions;
 import io.tidemark.evidence.Evidence;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -153,7 +153,9 @@ class LoggedErrorsIT {
             producer.send(new ProducerRecord<>("orders", "ann", "order-1")).get();
             producer.abortTransaction();
 
-            TidemarkAssertions.assertThat(cluster.topic("orders")).readCommitted().hasValues("order-1");
+            TidemarkAssertions.assertThat(cluster.topic("orders"))
+                    .readCommitted()
+                    .hasValues("order-1");
         }
     }
 

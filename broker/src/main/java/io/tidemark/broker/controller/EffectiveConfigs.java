@@ -37,6 +37,11 @@ public final class EffectiveConfigs {
     private final ReleaseConfigs release;
     private final DynamicBrokerConfigs dynamicConfigs;
 
+    /** The last result of {@link #nodeValues(MetadataImage)}, for which the log cleaner asks at each look. */
+    private volatile @Nullable Parsed parsed;
+
+    private record Parsed(List<Map<String, String>> dynamic, ConfigValues values) {}
+
     /**
      * @param nodeId the node whose dynamic configs apply
      * @param nodeValues the values in the node's configuration file
@@ -139,7 +144,13 @@ public final class EffectiveConfigs {
 
     /** Returns all configs that are in effect for the node. Invalid stored values are ignored. */
     public ConfigValues nodeValues(MetadataImage image) {
-        return nodeValues(List.of(image.configsOf(ALL_BROKERS), image.configsOf(node)));
+        List<Map<String, String>> dynamic = List.of(image.configsOf(ALL_BROKERS), image.configsOf(node));
+        Parsed known = parsed;
+        if (known == null || !known.dynamic().equals(dynamic)) {
+            known = new Parsed(dynamic, nodeValues(dynamic));
+            parsed = known;
+        }
+        return known.values();
     }
 
     /**

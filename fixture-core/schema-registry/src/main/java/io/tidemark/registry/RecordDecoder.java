@@ -1,7 +1,7 @@
 package io.tidemark.registry;
 
-import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.broker.text.JsonValue;
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.registry.internal.format.ParsedSchema;
 import io.tidemark.registry.internal.store.RegistryState;
 import io.tidemark.registry.internal.store.SchemaStore;
@@ -25,7 +25,11 @@ import org.jspecify.annotations.Nullable;
  * @param wanted the argument of {@link ParsedSchema#interpret}; null to only decode
  */
 record RecordDecoder(
-        SchemaStore store, String topic, ReplicaRecord record, boolean mayBeOfApicurio, @Nullable WantedFields wanted) {
+        SchemaStore store,
+        String topic,
+        ReplicaRecord record,
+        boolean mayBeOfApicurio,
+        @Nullable WantedFields wanted) {
     private static final int ID_PREFIX_BYTES = 5;
     private static final int GUID_PREFIX_BYTES = 17;
     private static final int MAX_LIKELY_ID = 1_000_000;

@@ -1,11 +1,11 @@
 package io.tidemark.registry;
 
-import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.Cluster;
 import io.tidemark.FaultyService;
 import io.tidemark.ServiceFault;
 import io.tidemark.broker.types.ApiStatus;
 import io.tidemark.internal.modules.RegistryAccess;
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.registry.internal.http.RegistryServer;
 import io.tidemark.registry.internal.store.Registration;
 import io.tidemark.registry.internal.store.RegistryState;

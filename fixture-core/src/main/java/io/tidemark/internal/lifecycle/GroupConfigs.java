@@ -7,7 +7,6 @@ import io.tidemark.broker.protocol.message.IncrementalAlterConfigsRequest.AlterC
 import io.tidemark.broker.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.tidemark.broker.protocol.message.IncrementalAlterConfigsResponse;
 import io.tidemark.broker.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
-import io.tidemark.errors.ClusterException;
 import io.tidemark.internal.nodes.node.ClusterNodes;
 import io.tidemark.internal.nodes.node.Readiness;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.tidemark.internal.modules;
 
-import java.util.Set;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterInternals;
 import io.tidemark.state.ReplicaRecord;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**

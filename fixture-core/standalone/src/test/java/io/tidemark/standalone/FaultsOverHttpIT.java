@@ -222,7 +222,8 @@ class FaultsOverHttpIT {
 
     @Test
     void saysWhyAFaultCouldNotHappen() throws Exception {
-        inject("stallReplication " + ask("GET", "/partitions/orders/0").get("leader").asInt());
+        inject("stallReplication "
+                + ask("GET", "/partitions/orders/0").get("leader").asInt());
 
         HttpResponse<String> response = program.send("POST", "/heal");
 

@@ -1,8 +1,6 @@
 package io.tidemark.chaos.internal.numbered;
 
-import io.tidemark.internal.nodes.account.Seek;
 import io.tidemark.ClusterAccount;
-import java.util.List;
 import io.tidemark.chaos.internal.engine.injection.Cure;
 import io.tidemark.chaos.internal.engine.injection.StepFaults;
 import io.tidemark.chaos.internal.engine.injection.Symptoms;
@@ -13,6 +11,8 @@ import io.tidemark.chaos.internal.engine.result.Violation;
 import io.tidemark.chaos.internal.numbered.described.Observation.InputFate;
 import io.tidemark.chaos.internal.numbered.trials.OutputCheck;
 import io.tidemark.chaos.internal.numbered.trials.RunState;
+import io.tidemark.internal.nodes.account.Seek;
+import java.util.List;
 
 /** Says why a described output is wrong before any fault. That is often a mistake in the test. */
 record EarlyCauses(LiveApplication live, RunState run) {

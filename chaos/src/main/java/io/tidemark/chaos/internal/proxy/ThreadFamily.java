@@ -1,8 +1,8 @@
 package io.tidemark.chaos.internal.proxy;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Set;
 import java.util.NavigableSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;

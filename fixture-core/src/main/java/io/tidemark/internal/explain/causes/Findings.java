@@ -1,9 +1,9 @@
 package io.tidemark.internal.explain.causes;
 
-import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.internal.explain.causes.Cause.Weight;
 import io.tidemark.internal.observe.timeline.FaultLog;
 import io.tidemark.internal.support.html.Html;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.EventDetail;
 import io.tidemark.state.EventDetail.Action;
 import io.tidemark.state.EventDetail.Finding;

@@ -1,11 +1,11 @@
 package io.tidemark.internal.explain.causes;
 
-import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.broker.protocol.ErrorCode;
 import io.tidemark.broker.record.RecordBatch;
 import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.content.records.ReplicaRecords;
+import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.nodes.account.Write;
 import io.tidemark.state.PartitionState;
@@ -292,7 +292,8 @@ final class ProducerCauses {
         return new Cause(
                         isProducer ? Cause.Weight.UNUSUAL : Cause.Weight.HINT,
                         client.lastSeen(),
-                        Silence.faultBefore(facts, client) + Words.client(client.id()) + " has looked up " + topic + " ("
+                        Silence.faultBefore(facts, client) + Words.client(client.id()) + " has looked up " + topic
+                                + " ("
                                 + Words.count(partitions, "partition") + "), but no record of it has arrived. "
                                 + (isProducer
                                         ? "Perhaps it lacks a flush(), or send() has failed"

@@ -1,7 +1,7 @@
 package io.tidemark.internal.explain.causes;
 
-import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.internal.observe.timeline.FaultLog;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.state.EventDetail;
 import io.tidemark.state.EventDetail.Action;
 import io.tidemark.state.EventDetail.Mark;
@@ -105,7 +105,8 @@ public final class TestTimeline {
     public String line(TimelineEvent event) {
         String text = isSentence(event) ? event.kind() + " " + event.text() : event.toString();
         String shown = CollectedEvidence.shortened(text);
-        return timeOf(event.timestampMs()) + "  " + (event.kind() == Kind.LOG ? shown.replace("\n", "\n    ") : RecordText.line(shown)) + remarkOn(event);
+        return timeOf(event.timestampMs()) + "  "
+                + (event.kind() == Kind.LOG ? shown.replace("\n", "\n    ") : RecordText.line(shown)) + remarkOn(event);
     }
 
     /** Returns a remark for a fault, a trigger or a refusal from before the test, and otherwise an empty text. */

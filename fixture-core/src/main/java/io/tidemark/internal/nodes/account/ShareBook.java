@@ -1,17 +1,17 @@
 package io.tidemark.internal.nodes.account;
 
-import io.tidemark.broker.protocol.message.ShareAcknowledgeResponse;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.HashMap;
-import java.util.ArrayList;
 import io.tidemark.broker.protocol.ApiMessage;
 import io.tidemark.broker.protocol.message.ShareAcknowledgeRequest;
+import io.tidemark.broker.protocol.message.ShareAcknowledgeResponse;
 import io.tidemark.broker.protocol.message.ShareFetchRequest;
 import io.tidemark.broker.protocol.message.ShareFetchResponse;
 import io.tidemark.broker.types.TopicPartition;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps which records one member of a share group has acquired, and how it has acknowledged them. */
 final class ShareBook {
@@ -110,7 +110,10 @@ final class ShareBook {
     }
 
     private void confirm(Call call, TopicPartition partition) {
-        requestOf(call).acknowledgements().getOrDefault(partition, List.of()).forEach(id -> steps.update(id, ShareStep::confirmed));
+        requestOf(call)
+                .acknowledgements()
+                .getOrDefault(partition, List.of())
+                .forEach(id -> steps.update(id, ShareStep::confirmed));
     }
 
     /** A batch has one type for all its records, or one for each. */
@@ -127,7 +130,10 @@ final class ShareBook {
                             firstOffset + from,
                             to == types.size() ? lastOffset : firstOffset + to - 1,
                             0);
-                    requestOf(call).acknowledgements().computeIfAbsent(partition, _ -> new ArrayList<>()).add(lastId);
+                    requestOf(call)
+                            .acknowledgements()
+                            .computeIfAbsent(partition, _ -> new ArrayList<>())
+                            .add(lastId);
                 }
                 from = to;
             }
@@ -141,17 +147,17 @@ final class ShareBook {
             long firstOffset,
             long lastOffset,
             int deliveryCount) {
-                steps.put(
+        steps.put(
                 ++lastId,
                 new ShareStep(
                         call.when(),
                         call.client().id(),
- requestOf(call).groupId(),
+                        requestOf(call).groupId(),
                         type,
                         partition,
                         firstOffset,
                         lastOffset + 1,
- deliveryCount,
- type == ShareStep.Type.ACQUIRED));
+                        deliveryCount,
+                        type == ShareStep.Type.ACQUIRED));
     }
 }

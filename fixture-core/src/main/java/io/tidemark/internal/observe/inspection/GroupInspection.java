@@ -120,17 +120,23 @@ public final class GroupInspection {
     /** Returns true if the real coordinator lists a group that can have offsets. That costs nothing for its members and offsets. */
     public static boolean isListed(ClusterNodes nodes, ClusterView view, String groupId) {
         int coordinator = CoordinatorRequests.coordinator(view, InternalTopics.CONSUMER_OFFSETS, groupId);
-        return nodes.has(coordinator) && listedBy(nodes.broker(coordinator)).anyMatch(group -> group.groupId().equals(groupId) && !group.protocolType().equals(GroupState.SHARE));
+        return nodes.has(coordinator)
+                && listedBy(nodes.broker(coordinator))
+                        .anyMatch(group -> group.groupId().equals(groupId)
+                                && !group.protocolType().equals(GroupState.SHARE));
     }
 
     private static Stream<ListGroupsResponse.ListedGroup> listedBy(Node broker) {
-        return Stream.ofNullable(CoordinatorRequests.ask(broker, new ListGroupsRequest(), ListGroupsResponse.class, TIMEOUT_MS))
+        return Stream.ofNullable(
+                        CoordinatorRequests.ask(broker, new ListGroupsRequest(), ListGroupsResponse.class, TIMEOUT_MS))
                 .flatMap(response -> response.groups().stream());
     }
 
     /** Returns the ids of all groups that running brokers coordinate, in alphabetical order. */
     public static List<String> ids(ClusterNodes nodes) {
-        return nodes.brokers().stream().flatMap(GroupInspection::listedBy).map(ListGroupsResponse.ListedGroup::groupId)
+        return nodes.brokers().stream()
+                .flatMap(GroupInspection::listedBy)
+                .map(ListGroupsResponse.ListedGroup::groupId)
                 .distinct()
                 .sorted()
                 .toList();

@@ -57,7 +57,8 @@ public final class LostCommits {
     public static boolean isSurelyKept(ClusterNodes nodes, PartitionState partition, GroupInspection.Committed commit) {
         return commit.leaderEpoch() >= 0
                 ? endOf(nodes, partition, commit.leaderEpoch(), commit.offset()) >= commit.offset()
-                : partition.leaderEpoch() == 0 && commit.offset() <= partition.highWatermark().orElse(-1);
+                : partition.leaderEpoch() == 0
+                        && commit.offset() <= partition.highWatermark().orElse(-1);
     }
 
     private static long startOf(

@@ -1,7 +1,7 @@
 package io.tidemark.internal.observe.metrics;
 
-import io.tidemark.internal.support.html.Html;
 import io.tidemark.broker.pattern.BoundedPattern;
+import io.tidemark.internal.support.html.Html;
 import io.tidemark.internal.support.names.KnownNames;
 import io.tidemark.state.MetricSample;
 import java.util.ArrayList;
@@ -53,7 +53,8 @@ public record MetricSelector(String name, List<Condition> conditions) {
                 conditions.add(new Condition(condition.group(1), condition.group(2), value));
             } catch (PatternSyntaxException e) {
                 throw new IllegalArgumentException(
-                        "The selector [" + shown(text) + "] has an invalid regular expression: " + e.getDescription(), e);
+                        "The selector [" + shown(text) + "] has an invalid regular expression: " + e.getDescription(),
+                        e);
             }
             end = condition.end();
         }

@@ -13,7 +13,12 @@ public final class NotProcessed extends RuntimeException {
 
     public NotProcessed(List<Obstacle> obstacles) {
         super(
-                Listing.of(obstacles.stream().map(obstacle -> obstacle.kind() + " " + RecordText.line(obstacle.subject())).distinct().toList(), MOST_SHOWN),
+                Listing.of(
+                        obstacles.stream()
+                                .map(obstacle -> obstacle.kind() + " " + RecordText.line(obstacle.subject()))
+                                .distinct()
+                                .toList(),
+                        MOST_SHOWN),
                 null,
                 false,
                 false);

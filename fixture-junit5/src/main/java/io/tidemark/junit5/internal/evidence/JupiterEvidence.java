@@ -36,7 +36,8 @@ public final class JupiterEvidence {
     /** Returns true if an assertion of Tidemark has told the same story. It may name the record in another way, so only the end counts. */
     private static boolean isTold(String story, Throwable failure) {
         String single = story.replaceFirst(" \\(and \\d+ more of this kind\\)$", "");
-        return String.valueOf(failure.getMessage()).contains(single.substring(Math.max(0, single.length() - COMPARED_CHARS)));
+        return String.valueOf(failure.getMessage())
+                .contains(single.substring(Math.max(0, single.length() - COMPARED_CHARS)));
     }
 
     /** Returns the failure with a note after its message. If the message cannot or must not change, the note is a suppressed exception. */

@@ -1,6 +1,5 @@
 package io.tidemark.junit5.internal.extension;
 
-import io.tidemark.junit5.Group;
 import io.tidemark.Cluster;
 import io.tidemark.ClusterPage;
 import io.tidemark.broker.acl.ResourceType;
@@ -8,6 +7,7 @@ import io.tidemark.internal.modules.SchemaRegistryProvider;
 import io.tidemark.junit5.Allow;
 import io.tidemark.junit5.ClusterExtension;
 import io.tidemark.junit5.FromCluster;
+import io.tidemark.junit5.Group;
 import io.tidemark.junit5.KafkaCluster;
 import io.tidemark.junit5.Topic;
 import io.tidemark.junit5.User;

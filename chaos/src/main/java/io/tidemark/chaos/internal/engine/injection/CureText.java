@@ -73,7 +73,12 @@ public final class CureText {
         }
         return Optional.of(
                 switch (cure) {
-                    case ONE_TRANSACTION, SEND_IN_TRANSACTION, OFFSETS_IN_TRANSACTION, NEXT_OFFSET, GROUP_METADATA, METADATA_OF_POLL ->
+                    case ONE_TRANSACTION,
+                            SEND_IN_TRANSACTION,
+                            OFFSETS_IN_TRANSACTION,
+                            NEXT_OFFSET,
+                            GROUP_METADATA,
+                            METADATA_OF_POLL ->
                         "no transaction covers the acknowledgements of a share group. Let the readers of the topic drop"
                                 + " repeats by an id, and declare atLeastOnce()";
                     case COMMIT_LAST,

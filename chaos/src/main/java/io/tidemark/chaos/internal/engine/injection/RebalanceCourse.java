@@ -1,6 +1,5 @@
 package io.tidemark.chaos.internal.engine.injection;
 
-import java.time.Duration;
 import io.tidemark.broker.protocol.ApiKey;
 import io.tidemark.chaos.internal.engine.injection.Reactions.Reaction;
 import io.tidemark.chaos.internal.engine.injection.RebalanceSequence.Event;
@@ -11,6 +10,7 @@ import io.tidemark.chaos.internal.engine.traffic.Timing;
 import io.tidemark.chaos.internal.engine.traffic.TriggeredRequest;
 import io.tidemark.chaos.internal.engine.traffic.WorkCycle.Membership;
 import io.tidemark.chaos.internal.proxy.Gateways;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -219,7 +219,8 @@ final class RebalanceCourse implements Course {
     /** Lets the member finish what it has in hand, and take the input behind it, before a peer gets any. */
     private void finish(WorkState work, boolean isRequestLate) {
         GatedMember member = work.member;
-        boolean mayWorkInRebalance = isRequestLate && membership == Membership.CLASSIC && sequence.work() == Work.IN_PROGRESS;
+        boolean mayWorkInRebalance =
+                isRequestLate && membership == Membership.CLASSIC && sequence.work() == Work.IN_PROGRESS;
         if (mayWorkInRebalance) {
             member.activity.forgetInput();
             injector.workload.sendMore();

@@ -294,12 +294,13 @@ public final class SocketWatch implements AutoCloseable {
         tests.look();
         List<Start> starts = new ArrayList<>();
         Map<Peer, Boolean> ofCluster = new HashMap<>();
+        Map<Writer, List<WatchedInstance>> strangers = new HashMap<>();
         try {
             recording.read(thread -> !OF_FIXTURE.matcher(thread.name()).lookingAt(), starts::add, write -> {
                 if (isInTest(write.time()) && ofCluster.computeIfAbsent(write.peer(), this::isOfCluster)) {
                     clientsOfCluster.add(write.thread());
                 } else {
-                    onWrite(write);
+                    onWrite(write, strangers.computeIfAbsent(write.thread(), this::onlyInOtherRuns));
                 }
             });
         } catch (IOException | IllegalStateException e) {
@@ -314,13 +315,18 @@ public final class SocketWatch implements AutoCloseable {
         }
     }
 
-    private void onWrite(Write write) {
+    /** Returns the instances of other runs that have started a thread, unless one of this run has. */
+    private List<WatchedInstance> onlyInOtherRuns(Writer thread) {
+        return owners.of(thread).isEmpty() ? startersInOtherRuns(thread).toList() : List.of();
+    }
+
+    /** @param starters the result of {@link #onlyInOtherRuns} for its thread */
+    private void onWrite(Write write, List<WatchedInstance> starters) {
         Peer peer = write.peer();
         // A Unix domain socket, such as that of Docker, has no port.
         if (peer.port() > 0 && !(fixturePorts.contains(peer.port()) && peer.isLocal())) {
             Writes writes = connections.computeIfAbsent(new Connection(write.thread(), peer), first -> new Writes());
-            if (owners.of(write.thread()).isEmpty()
-                    && startersInOtherRuns(write.thread()).anyMatch(starter -> !starter.hasEndedAt(write.time()))) {
+            if (starters.stream().anyMatch(starter -> !starter.hasEndedAt(write.time()))) {
                 // Keeps no times of the applications of other runs, which are most of all writes.
                 return;
             }

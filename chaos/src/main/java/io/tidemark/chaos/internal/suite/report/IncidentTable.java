@@ -1,7 +1,7 @@
 package io.tidemark.chaos.internal.suite.report;
 
-import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.internal.support.html.Html;
+import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.settings.Incident;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,10 +1,10 @@
 package io.tidemark.chaos.internal.suite.report;
 
-import io.tidemark.internal.support.text.RecordText;
 import io.tidemark.internal.audit.Finding;
 import io.tidemark.internal.content.logged.RootCause;
 import io.tidemark.internal.content.secrets.Secrets;
 import io.tidemark.internal.support.html.Html;
+import io.tidemark.internal.support.text.RecordText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;

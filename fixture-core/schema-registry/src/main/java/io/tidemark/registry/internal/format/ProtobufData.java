@@ -1,6 +1,5 @@
 package io.tidemark.registry.internal.format;
 
-import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -8,6 +7,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,10 @@
 package io.tidemark.registry.internal.format;
 
-import io.tidemark.internal.modules.RegistryAccess.WantedFields;
-import com.google.protobuf.Descriptors.Descriptor;
-import java.util.LinkedHashSet;
-import java.util.Set;
-import java.util.Collection;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.internal.support.json.JsonForms;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -16,9 +13,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
+import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.regex.Pattern;
@@ -32,7 +32,6 @@ record ProtobufMeaning(WantedFields wanted) {
     private static final Pattern WRAPPER =
             Pattern.compile("google\\.protobuf\\.((Double|Float|U?Int(32|64)|Bool|String|Bytes|List)?Value|Struct)");
 
-    
     @Nullable
     Object of(Message message) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
@@ -60,7 +59,8 @@ record ProtobufMeaning(WantedFields wanted) {
     private Collection<FieldDescriptor> shownFieldsOf(Message message) {
         Descriptor type = message.getDescriptorForType();
         List<FieldDescriptor> all = type.getFields();
-        if (wanted.isAll() || all.size() <= Math.max(MOST_WELL_KNOWN_FIELDS, wanted.names().size())) {
+        if (wanted.isAll()
+                || all.size() <= Math.max(MOST_WELL_KNOWN_FIELDS, wanted.names().size())) {
             return all;
         }
         Set<FieldDescriptor> shown = new LinkedHashSet<>(message.getAllFields().keySet());
@@ -70,8 +70,12 @@ record ProtobufMeaning(WantedFields wanted) {
             hasDefaults |= field != null && hasDefault(field) && shown.add(field);
         }
         if (hasDefaults) {
-            // One more field stands for the others, so that JSON with only some of the defaults is not equal to the message.
-            all.stream().filter(field -> hasDefault(field) && !shown.contains(field)).findFirst().ifPresent(shown::add);
+            // One more field stands for the others, so that JSON with only some of the defaults is not equal to the
+            // message.
+            all.stream()
+                    .filter(field -> hasDefault(field) && !shown.contains(field))
+                    .findFirst()
+                    .ifPresent(shown::add);
         }
         return shown;
     }

@@ -1,6 +1,5 @@
 package io.tidemark.registry.internal.format;
 
-import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import com.google.protobuf.AnyProto;
 import com.google.protobuf.ApiProto;
 import com.google.protobuf.DescriptorProtos;
@@ -21,6 +20,7 @@ import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.TypeProto;
 import com.google.protobuf.WrappersProto;
+import io.tidemark.internal.modules.RegistryAccess.WantedFields;
 import io.tidemark.registry.schema.SchemaSource;
 import java.io.IOException;
 import java.util.Base64;
