@@ -398,7 +398,7 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
     /** Tries a claim without reading the whole group, because a test may check each of many partitions. A miss decides nothing. */
     private boolean passesByOnePartition(BooleanSupplier holds) {
         isNotNull();
-        if (patience() instanceof Throughout) {
+        if (patience() != null && !(patience() instanceof Eventually)) {
             return false;
         }
         Verdict verdict = Subject.of(actual, () -> Optional.of(holds.getAsBoolean()))

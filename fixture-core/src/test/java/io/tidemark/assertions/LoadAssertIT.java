@@ -173,7 +173,7 @@ class LoadAssertIT {
                 .withMessageContaining("hasNoStallLongerThan");
         assertThatIllegalStateException()
                 .isThrownBy(() -> assertThat(topic).withHeader("a", "b").hasNoStallLongerThan(SHORT))
-                .withMessageContaining("Remove withHeader");
+                .withMessageContaining("Remove withKey(...), withHeader");
     }
 
     private void send(int partition) {
