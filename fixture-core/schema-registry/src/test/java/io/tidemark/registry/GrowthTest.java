@@ -175,7 +175,7 @@ class GrowthTest {
 
     @SuppressWarnings("ByteBufferBackingArray") // each caller allocates the buffer
     private ReplicaRecord decoded(String topic, ByteBuffer value) {
-        return new RecordDecoder(store, topic, ReplicaRecord.unstored(null, value.array(), List.of()), false, false)
+        return new RecordDecoder(store, topic, ReplicaRecord.unstored(null, value.array(), List.of()), false, null)
                 .decode();
     }
 
