@@ -10,7 +10,6 @@ import io.tidemark.broker.types.TopicPartition;
 import io.tidemark.internal.nodes.account.AccountKeeper;
 import io.tidemark.internal.nodes.account.ClientProfile;
 import io.tidemark.internal.nodes.account.ShareStep;
-import io.tidemark.internal.nodes.account.ShareStep.Type;
 import io.tidemark.internal.nodes.account.When;
 import io.tidemark.state.GroupState;
 import io.tidemark.state.PartitionState;
@@ -80,7 +79,7 @@ record SharedRecord(GroupHandle group, String topic, int partition, long offset)
                         .orElse(null));
     }
 
-    Expectation<Seen> acknowledgedAs(Type type) {
+    Expectation<Seen> acknowledgedAs(ShareStep.Type type) {
         return new Expectation<>("the record at " + place(), wordOf(type), seen -> {
             if (seen.steps().stream().anyMatch(step -> step.type() == type && step.isConfirmed())) {
                 return new Met();
@@ -108,7 +107,7 @@ record SharedRecord(GroupHandle group, String topic, int partition, long offset)
                                 .orElse(0));
             }
             Optional<ShareStep> last = seen.steps().reversed().stream()
-                    .filter(step -> step.type() == Type.ACQUIRED)
+                    .filter(step -> step.type() == ShareStep.Type.ACQUIRED)
                     .findFirst();
             if (!hasAllSince(seen, last)) {
                 return new Unknown(FORGOTTEN);
@@ -139,13 +138,13 @@ record SharedRecord(GroupHandle group, String topic, int partition, long offset)
         return "offset " + offset + " in " + topic + "-" + partition;
     }
 
-    private static String wordOf(Type type) {
-        return type == Type.ACQUIRED ? "delivered" : type.name().toLowerCase(Locale.ROOT);
+    private static String wordOf(ShareStep.Type type) {
+        return type == ShareStep.Type.ACQUIRED ? "delivered" : type.name().toLowerCase(Locale.ROOT);
     }
 
     private static String textOf(ShareStep step) {
         return wordOf(step.type())
-                + (step.type() == Type.ACQUIRED ? " to " : " by ")
+                + (step.type() == ShareStep.Type.ACQUIRED ? " to " : " by ")
                 + step.clientId()
                 + (step.isConfirmed() ? "" : ", which the broker has refused or not answered yet");
     }
