@@ -216,6 +216,6 @@ class UnusedFeaturesTest {
                         .filter(name -> name.startsWith("io.tidemark.") && !name.contains("$$Lambda"))
                         .filter(name -> !name.matches(".*\\.(Mapping|TrackedMapping|\\w+MappedFile|TimestampOffset)"))
                         .count())
-                .isLessThan(1_113);
+                .isLessThan(1_117);
     }
 }

@@ -22,9 +22,6 @@ final class GroupConfigs {
      * @throws IllegalArgumentException if the cluster refuses one
      */
     static void set(ClusterNodes nodes, Map<String, SortedMap<String, String>> byGroup) {
-        if (byGroup.isEmpty()) {
-            return;
-        }
         IncrementalAlterConfigsRequest request = new IncrementalAlterConfigsRequest();
         byGroup.forEach((groupId, configs) -> {
             AlterConfigsResource group = new AlterConfigsResource()

@@ -190,7 +190,9 @@ public final class RunningCluster {
         start.await(timeoutMs(), () -> Readiness.missing(view(), nodes.brokerIds(), List.of()));
         nodes.all().forEach(node -> node.serving(faultLog));
         createAccess();
-        GroupConfigs.set(nodes, spec.groupConfigs());
+        if (!spec.groupConfigs().isEmpty()) {
+            GroupConfigs.set(nodes, spec.groupConfigs());
+        }
         declared = topics.named(spec.topics());
         requireNew(declared);
         topics.create(declared.stream().filter(topic -> !takeOver(topic)).toList(), timeoutMs());
