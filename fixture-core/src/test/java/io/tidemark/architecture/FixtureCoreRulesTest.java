@@ -118,6 +118,7 @@ class FixtureCoreRulesTest {
                         GeneralRules.NO_REFLECTION,
                         Map.ofEntries(
                                 Map.entry("LogHook", "listens to the logging library of the application"),
+                                Map.entry("TypedValues", "refuses a class of the user that has no equals"),
                                 Map.entry("BackendProvider", "finds the backends of modules that users add"),
                                 Map.entry("ClusterClients", "finds out whether kafka-clients is on the class path"),
                                 Map.entry("ClusterPage", "finds the live page, which depends on the cluster"),

@@ -181,6 +181,11 @@ final class Claims {
                 .forEach(Runnable::run);
     }
 
+    /** Checks all claims, and draws nothing. */
+    void checkInOrder() {
+        checks.forEach(Runnable::run);
+    }
+
     void checkAll() {
         trial.shuffled(checks).forEach(Runnable::run);
     }

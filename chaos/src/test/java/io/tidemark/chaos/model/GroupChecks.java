@@ -34,6 +34,7 @@ final class GroupChecks {
         if (reading == Reading.SHARE) {
             if (!application.wasDisturbed && application.current != null) {
                 deliveries(group, application, trial.pick(application.partitions()));
+                acknowledgements(trial, application);
             }
         } else if (application.knowsOffsets && (!application.committed.isEmpty() || application.isSteady)) {
             offsets(group, application, trial.pick(application.partitions()));
@@ -57,6 +58,28 @@ final class GroupChecks {
                 claims.check();
             }
         }
+    }
+
+    /** The members accept each record that they finish. These claims draw nothing, so that the seeds keep their sequences. */
+    private static void acknowledgements(Trial trial, Application application) {
+        Claims claims = new Claims(trial);
+        var group = group(trial, claims, application.groupId());
+        List<Entry> unfinished = application.uncommitted();
+        for (Entry record : application.polled.stream().distinct().limit(2).toList()) {
+            String topic = record.topic();
+            int number = record.partition();
+            long offset = record.offset();
+            String where = "(" + arguments(List.of(topic, number, offset)) + ")";
+            if (application.processed.contains(record) != unfinished.contains(record)) {
+                group.passesIf(
+                        application.processed.contains(record), "hasAccepted" + where, it -> it.hasAccepted(topic, number, offset));
+            }
+            group.fails("hasRejected" + where, it -> it.hasRejected(topic, number, offset));
+            if (application.starts == 1) {
+                group.fails("hasReleased" + where, it -> it.hasReleased(topic, number, offset));
+            }
+        }
+        claims.checkInOrder();
     }
 
     private static void members(Claims.About<GroupAssert> group, Application application, Instance member) {

@@ -44,6 +44,7 @@ final class ProcessingChecks {
             checks.check(
                     trial.pick(claims.stream().filter(claim -> !claim.holds()).toList()));
         }
+        new ShortcutChecks(trial, question).checkProof();
     }
 
     private void check(Claim<TopicAssert> claim) {
@@ -60,6 +61,7 @@ final class ProcessingChecks {
                     null);
         } else if (thrown == null) {
             question.between().forEach(Application::ruleOutTheRest);
+            new ShortcutChecks(trial, question).checkKey();
         } else if (!(thrown instanceof AssertionError)
                 || (isTrue && Reasons.of(thrown).isEmpty())) {
             throw failure(java, "The assertion fails without a reason", thrown);

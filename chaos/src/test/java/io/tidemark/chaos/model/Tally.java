@@ -25,6 +25,9 @@ final class Tally {
             "hasLastStableOffsetCaughtUp",
             "hasNoStallLongerThan");
 
+    /** The members of the model accept every record, so these are never true. ShareGroupIT has a true claim for each. */
+    private static final Set<String> NEVER_TRUE = Set.of("hasReleased", "hasRejected");
+
     enum Result {
         TRUE_AND_PASSED,
         TRUE_AND_REFUSED,
@@ -53,6 +56,7 @@ final class Tally {
                 .flatMap(type -> Stream.concat(methodsOf(type), Stream.of("throughout"))
                         .filter(method -> !ON_LOAD.contains(method))
                         .flatMap(method -> Stream.of(Result.TRUE_AND_PASSED, Result.FALSE_AND_REJECTED)
+                                .filter(result -> result == Result.FALSE_AND_REJECTED || !NEVER_TRUE.contains(method))
                                 .map(result -> name(type, method, result))))
                 .filter(name -> !seen.contains(name))
                 .distinct()

@@ -119,8 +119,7 @@ public final class ProcessingProof {
             });
         }
         if (holdsSoFar()) {
-            OpenSends sends =
-                    new OpenSends(local, scope, topic -> read.contains(topic) || topic.equals(scope.output()));
+            OpenSends sends = new OpenSends(local, scope, topic -> read.contains(topic) || scope.mayBeOutput(topic));
             open.addAll(sends.of(accounts, connected, groups));
             open.addAll(sends.pending(account, activities));
         }

@@ -25,6 +25,11 @@ public record ProofScope(
         Predicate<When> isInTest,
         BiFunction<PartitionState, RecordScan, RecordScan> newRecords,
         List<Predicate<When>> extraWaits) {
+    /** An assertion on the input itself names no output, so a send to any topic may be a part of the work. */
+    boolean mayBeOutput(String topic) {
+        return topic.equals(output) || inputs.contains(output);
+    }
+
     boolean isOnlyOutput(String topic) {
         return topic.equals(output) && !inputs.contains(topic);
     }
