@@ -134,6 +134,7 @@ class DefaultVerdictIT {
         }
     }
 
+    @Tag("long")
     @Test
     void instancesThatCannotReplaceEachOtherHold() throws Exception {
         // The first instance leaves for the rebalance, and only it does the work.

@@ -25,6 +25,7 @@ class ProcessPipelineIT {
     @TempDir
     Path folder;
 
+    @Tag("long")
     @Test
     void programThatFindsWhatItHasWrittenHolds() throws Exception {
         ExactlyOnceVerdict verdict = run("commit-last");
@@ -40,6 +41,7 @@ class ProcessPipelineIT {
         assertThat(verdict.kinds()).as(verdict.report()).containsExactly(Kind.LOST);
     }
 
+    @Tag("long")
     @Test
     void programThatMarksARecordBeforeItWritesLosesBetweenFetchAndCommit() throws Exception {
         Files.createFile(folder.resolve("seen"));

@@ -72,7 +72,9 @@ final class GroupChecks {
             String where = "(" + arguments(List.of(topic, number, offset)) + ")";
             if (application.processed.contains(record) != unfinished.contains(record)) {
                 group.passesIf(
-                        application.processed.contains(record), "hasAccepted" + where, it -> it.hasAccepted(topic, number, offset));
+                        application.processed.contains(record),
+                        "hasAccepted" + where,
+                        it -> it.hasAccepted(topic, number, offset));
             }
             group.fails("hasRejected" + where, it -> it.hasRejected(topic, number, offset));
             if (application.starts == 1) {

@@ -56,7 +56,9 @@ record ShortcutChecks(Trial trial, Question question) {
                     hasOrder && some.size() == values.size(),
                     "withKey('" + key + "').records(String.class, String.class).hasValuesInOrder("
                             + Transcript.arguments(some) + ")",
-                    it -> it.withKey(key).records(String.class, String.class).hasValuesInOrder(some.toArray(String[]::new)));
+                    it -> it.withKey(key)
+                            .records(String.class, String.class)
+                            .hasValuesInOrder(some.toArray(String[]::new)));
         }
         claims.checkInOrder();
     }
