@@ -14,8 +14,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** Gives a test or class of Jupiter its evidence. */
 public final class JupiterEvidence {
-    private static final int COMPARED_CHARS = 60;
-
     private JupiterEvidence() {}
 
     public static FailureEvidence of(ExtensionContext context) {
@@ -29,15 +27,8 @@ public final class JupiterEvidence {
 
     /** Returns the failure to report: with its cause in the message, unless the run has turned that off. */
     public static Throwable withCause(FailureEvidence evidence, Throwable failure) {
-        Optional<String> cause = evidence.takeCause().filter(story -> !isTold(story, failure));
+        Optional<String> cause = evidence.takeCause();
         return cause.isPresent() ? FailureCopy.withMessage(failure, cause.get()) : failure;
-    }
-
-    /** Returns true if an assertion of Tidemark has told the same story. It may name the record in another way, so only the end counts. */
-    private static boolean isTold(String story, Throwable failure) {
-        String single = story.replaceFirst(" \\(and \\d+ more of this kind\\)$", "");
-        return String.valueOf(failure.getMessage())
-                .contains(single.substring(Math.max(0, single.length() - COMPARED_CHARS)));
     }
 
     /** Returns the failure with a note after its message. If the message cannot or must not change, the note is a suppressed exception. */
