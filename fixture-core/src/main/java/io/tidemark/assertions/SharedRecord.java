@@ -84,7 +84,7 @@ record SharedRecord(GroupHandle group, String topic, int partition, long offset)
             if (seen.steps().stream().anyMatch(step -> step.type() == type && step.isConfirmed())) {
                 return new Met();
             }
-            if (seen.gapEnd() != null && !hasAllSince(seen, firstDelivery(seen))) {
+            if (!hasAllSince(seen, firstDelivery(seen))) {
                 return new Unknown(FORGOTTEN);
             }
             List<String> story = seen.steps().stream().map(SharedRecord::textOf).toList();

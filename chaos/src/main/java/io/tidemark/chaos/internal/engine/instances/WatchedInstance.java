@@ -130,7 +130,7 @@ public final class WatchedInstance {
 
     /** The threads of the JDK's HTTP client inherit nothing, so the client belongs to whoever has started its selector. */
     void onThread(Start start) {
-        if (start.parent().id() >= 0) {
+        if (start.isParentKnown()) {
             threads.onStart(start.thread().id(), start.parent().id());
         }
         Matcher selector = HTTP_SELECTOR.matcher(start.thread().name());

@@ -22,6 +22,7 @@ import jdk.jfr.consumer.RecordedFrame;
 import jdk.jfr.consumer.RecordedMethod;
 import jdk.jfr.consumer.RecordedStackTrace;
 import jdk.jfr.consumer.RecordedThread;
+import jdk.jfr.consumer.RecordedThreadGroup;
 import jdk.jfr.consumer.RecordingFile;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,9 @@ public final class SocketWrites implements AutoCloseable {
     private static final String WRITE = "jdk.SocketWrite";
     private static final String START = "jdk.ThreadStart";
 
+    /** The JDK's group of the threads that carry virtual threads. */
+    private static final String CARRIERS = "CarrierThreads";
+
     private final ClassLoader project;
     private final Map<String, Boolean> projectClasses = new HashMap<>();
     private Recording recording = started();
@@ -43,8 +47,12 @@ public final class SocketWrites implements AutoCloseable {
     /** @param isOfTask tells whether a pool has run it in a single task, with code of the user's project. That takes time */
     public record Write(Writer thread, Instant time, Peer peer, BooleanSupplier isOfTask) {}
 
-    /** The start of a thread by another. */
-    public record Start(Writer thread, Writer parent, Instant time) {}
+    /**
+     * The start of a thread by another.
+     *
+     * @param isParentKnown false if the parent is missing, or has only carried the virtual thread that has done it
+     */
+    public record Start(Writer thread, Writer parent, Instant time, boolean isParentKnown) {}
 
     /** @param project finds the classes of the application and of its tests */
     public SocketWrites(ClassLoader project) {
@@ -92,7 +100,8 @@ public final class SocketWrites implements AutoCloseable {
                     onStart.accept(new Start(
                             writerOf(event.getThread("thread")),
                             writerOf(event.getThread("parentThread")),
-                            event.getStartTime()));
+                            event.getStartTime(),
+                            runsOwnCode(event.getThread("parentThread"))));
                 } else if (type.equals(WRITE)
                         && watched.computeIfAbsent(event.getThread(), thread -> isWatched.test(writerOf(thread)))) {
                     onWrite.accept(new Write(
@@ -106,6 +115,11 @@ public final class SocketWrites implements AutoCloseable {
                 }
             }
         }
+    }
+
+    private static boolean runsOwnCode(@Nullable RecordedThread thread) {
+        RecordedThreadGroup group = thread == null ? null : thread.getThreadGroup();
+        return group != null && !CARRIERS.equals(group.getName());
     }
 
     private static Writer writerOf(@Nullable RecordedThread thread) {

@@ -18,8 +18,8 @@ class WatchedInstanceTest {
             WatchedInstance instance = WatchedInstance.direct(Map.of());
             instance.start(() -> {});
 
-            instance.onThread(
-                    new Start(writerOf(selector), writerOf(Thread.currentThread()), instance.created.plusMillis(1)));
+            instance.onThread(new Start(
+                    writerOf(selector), writerOf(Thread.currentThread()), instance.created.plusMillis(1), true));
 
             assertThat(instance.owns(new Writer(-2, "HttpClient-0-Worker-0"))).isFalse();
         } finally {
