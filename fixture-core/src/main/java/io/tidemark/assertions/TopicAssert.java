@@ -651,9 +651,13 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
     /** Returns the chosen stories for the message of a failure. Tells nothing about a part of the records, because they could be about the others. */
     String told(Function<RecordStories, List<String>> telling) {
         try {
-            return actual.cluster().isClosed() || selection.isPartial()
-                    ? ""
-                    : String.join("\n", telling.apply(new RecordStories(actual)));
+            if (actual.cluster().isClosed() || selection.isPartial()) {
+                return "";
+            }
+            RecordStories stories = new RecordStories(actual);
+            List<String> sentences = telling.apply(stories);
+            hasToldCause |= stories.hasToldCause();
+            return String.join("\n", sentences);
         } catch (RuntimeException e) {
             return "The history of these records cannot be read: " + e;
         }

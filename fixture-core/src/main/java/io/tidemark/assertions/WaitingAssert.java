@@ -37,6 +37,9 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
     private final @Nullable Patience patience;
     private boolean hasChecked;
 
+    /** True if the message of the current failure names a cause. */
+    boolean hasToldCause;
+
     /** Withdraws the mistake that no assertion has followed the last wait of this chain. */
     Runnable onUse = () -> {};
 
@@ -154,6 +157,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
         onUse.run();
         UnmetExpectation unmet = subject.unmet(expectation, patience);
         if (unmet != null) {
+            hasToldCause = false;
             String message = RecordText.legible(unmet.message());
             String shown = Secrets.UNKNOWN.hide(message);
             AssertionError error = failure(
@@ -173,7 +177,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
                     ? new Mismatch.Absent(subject.topic())
                     : failed.mismatch().apply(state);
             throw FailedAssertions.note(
-                    subject.cluster(), error, found == null ? new Mismatch.State(subject.topic()) : found);
+                    subject.cluster(), error, found == null ? new Mismatch.State(subject.topic()) : found, hasToldCause);
         }
         return myself;
     }

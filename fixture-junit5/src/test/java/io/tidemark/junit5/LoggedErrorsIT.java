@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.tidemark.Cluster;
+import io.tidemark.assertions.TidemarkAssertions;
 import io.tidemark.evidence.Evidence;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -132,6 +134,28 @@ class LoggedErrorsIT {
             }
         } finally {
             pool.shutdown();
+        }
+    }
+
+    @Test
+    void aCauseThatTheAssertionTellsIsNotRepeated() {
+        assertThat(InnerRun.withEvidenceIn(folder, Hidden.class).failure().getMessage())
+                .containsOnlyOnce("aborted");
+    }
+
+    static class Hidden {
+        @Test
+        @KafkaCluster(topics = @Topic(name = "orders"))
+        void fails(Cluster cluster) throws Exception {
+            var producer = cluster.clients().producer(String.class, String.class, Map.of("transactional.id", "shop"));
+            producer.initTransactions();
+            producer.beginTransaction();
+            producer.send(new ProducerRecord<>("orders", "ann", "order-1")).get();
+            producer.abortTransaction();
+
+            TidemarkAssertions.assertThat(cluster.topic("orders"))
+                    .readCommitted()
+                    .hasValues("order-1");
         }
     }
 

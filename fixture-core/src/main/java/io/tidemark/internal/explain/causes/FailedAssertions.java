@@ -22,17 +22,21 @@ public final class FailedAssertions {
     private final Deque<Failed> last = new ArrayDeque<>();
     private volatile long nextReadingNanos = System.nanoTime();
 
-    /** @param moment null if the cluster could not be read */
+    /**
+     * @param hasToldCause true if its message names a cause
+     * @param moment null if the cluster could not be read
+     */
     public record Failed(
             WeakReference<Throwable> error,
             Mismatch mismatch,
+            boolean hasToldCause,
             @Nullable Moment moment) {}
 
     /** Notes that an assertion fails now, and returns its error unchanged. */
-    public static AssertionError note(Cluster cluster, AssertionError error, Mismatch mismatch) {
+    public static AssertionError note(Cluster cluster, AssertionError error, Mismatch mismatch, boolean hasToldCause) {
         ClusterWork.localClients(cluster).noteUse(mismatch.topic());
         FailedAssertions all = of(cluster);
-        all.add(new Failed(new WeakReference<>(error), mismatch, all.momentOf(cluster)));
+        all.add(new Failed(new WeakReference<>(error), mismatch, hasToldCause, all.momentOf(cluster)));
         return error;
     }
 

@@ -38,12 +38,23 @@ public final class RecordStories {
     private final Cluster cluster;
     private final Account account;
     private final Optional<When> testStart;
+    private boolean hasToldCause;
 
     public RecordStories(TopicHandle topic) {
         this.topic = topic;
         this.cluster = topic.cluster();
         this.account = ClusterAccount.of(cluster);
         this.testStart = ClusterAccount.testStart(cluster);
+    }
+
+    /** Returns true if a sentence has named more than a hint, so that the message of the failure needs no further cause. */
+    public boolean hasToldCause() {
+        return hasToldCause;
+    }
+
+    private String tell(Cause cause) {
+        hasToldCause |= cause.weight() != Cause.Weight.HINT && !isEarlier(cause.when());
+        return cause.text();
     }
 
     /** Returns a sentence for each of the first values. */
@@ -111,7 +122,7 @@ public final class RecordStories {
                 account.writes().stream().filter(this::isHere).toList());
         List<Write> newest = all.stream()
                 .skip(Math.max(0, all.size() - MOST_WRITES))
-                .sorted(Comparator.comparing(this::isEarlier))
+                .sorted(Comparator.comparing(write -> isEarlier(write.when())))
                 .toList();
         Facts facts = factsOf(newest);
         return newest.stream()
@@ -123,16 +134,20 @@ public final class RecordStories {
     }
 
     private boolean isEarlier(Write write) {
-        return testStart.filter(write.when()::isBefore).isPresent();
+        return isEarlier(write.when());
+    }
+
+    private boolean isEarlier(When when) {
+        return testStart.filter(when::isBefore).isPresent();
     }
 
     private boolean isHere(Write write) {
         return write.partition().topic().equals(topic.name());
     }
 
-    private static Optional<String> fateOf(Write write, Facts facts) {
+    private Optional<String> fateOf(Write write, Facts facts) {
         LeaderLog log = facts.logs.get(write.partition());
-        return new WriteFates(facts).of(write).map(Cause::text).or(() -> {
+        return new WriteFates(facts).of(write).map(this::tell).or(() -> {
             if (log == null
                     || write.baseOffset() < log.state().lastStableOffset().orElse(Long.MAX_VALUE)) {
                 return Optional.empty();
@@ -212,7 +227,7 @@ public final class RecordStories {
                 .filter(same -> same.count > 1)
                 .limit(MOST_TOLD)
                 .map(same -> same.aborted == null
-                        ? causes.duplicate(same.kept, same.count).text()
+                        ? tell(causes.duplicate(same.kept, same.count))
                         : Words.of(same.aborted.record()) + " at " + same.aborted
                                 + " belongs to an aborted transaction, which readCommitted() leaves out")
                 .toList();

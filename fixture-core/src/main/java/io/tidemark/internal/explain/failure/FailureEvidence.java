@@ -262,8 +262,8 @@ public final class FailureEvidence implements Consumer<Cluster> {
                     + (verdict.page().isEmpty() ? "" : "The page of the verdict is " + verdict.page() + "\n")
                     + write(evidence, cluster, fileName).text();
         }
-        // The failure of a kill test begins with the kill, which is its cause.
-        if (LastKill.since(cluster, startNanos()).isEmpty()) {
+        // The failure of a kill test begins with the kill, which is its cause. An assertion may have told one too.
+        if (LastKill.since(cluster, startNanos()).isEmpty() && !isToldByAssertion(cluster, failure)) {
             cause = cause.or(() -> Findings.causeOf(evidence));
         }
         EvidenceText text = new EvidenceText(evidence);
@@ -293,6 +293,13 @@ public final class FailureEvidence implements Consumer<Cluster> {
                 ? "\nWhat stands out:\n"
                 : "\nThe brokers show no cause. What else has happened:\n";
         return (findings.isEmpty() ? "\n" : heading + findings) + warning + state + files.text();
+    }
+
+    /** A wrapper of the assertion's error may leave out its message, so only the error itself counts. */
+    private static boolean isToldByAssertion(Cluster cluster, Throwable failure) {
+        return FailedAssertions.behind(cluster, failure)
+                .filter(failed -> failed.hasToldCause() && failed.error().refersTo(failure))
+                .isPresent();
     }
 
     /** Cuts the middle, because the services and the schedule of faults come after the partitions. */

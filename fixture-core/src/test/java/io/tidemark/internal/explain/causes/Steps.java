@@ -107,7 +107,7 @@ final class Steps {
                             "",
                             actual,
                             Collections.nCopies(Math.max(0, expected - actual), "30"),
-                            Collections.nCopies(Math.max(0, actual - expected), "40")));
+                            Collections.nCopies(Math.max(0, actual - expected), "40")), false);
         }
     }
 }
