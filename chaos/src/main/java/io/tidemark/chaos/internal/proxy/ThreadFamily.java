@@ -1,5 +1,6 @@
 package io.tidemark.chaos.internal.proxy;
 
+import org.jspecify.annotations.Nullable;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,31 +21,38 @@ final class ThreadFamily {
     /** How many threads others may construct at the very moment in which a member is constructed. */
     private static final int MARGIN = 8;
 
+    /** One value for all families. With one each, a thread in two families would use up ids twice, and the second would miss its members. */
+    private static final ThreadLocal<@Nullable ThreadFamily> OF_THREAD = new InheritableThreadLocal<>() {
+        @Override
+        protected @Nullable ThreadFamily childValue(@Nullable ThreadFamily ofParent) {
+            if (ofParent != null) {
+                ofParent.onConstruction();
+            }
+            return ofParent;
+        }
+    };
+
     private final NavigableSet<Long> ids = new ConcurrentSkipListSet<>();
 
     /** The threads that have run code of the family, as callers or as members that have created a thread. */
     private final Set<Long> creators = ConcurrentHashMap.newKeySet();
 
-    @SuppressWarnings("ThreadLocalUsage") // each family has its own members
-    private final ThreadLocal<Boolean> membership = new InheritableThreadLocal<>() {
-        @Override
-        protected Boolean childValue(Boolean ofParent) {
-            long first = useUpId();
-            // Keeps the members of other families out of the margin.
-            for (int i = 0; i < MARGIN; i++) {
-                useUpId();
-            }
-            // A thread has its id before it inherits values.
-            ids.add(first - 1);
-            creators.add(Thread.currentThread().threadId());
-            return ofParent;
-        }
-    };
-
     ThreadFamily() {
         // The first run of this code links classes, which gives other threads milliseconds to take the id of a member.
         call(() -> new Thread("never started"));
         ids.clear();
+    }
+
+    /** Adds the thread that the calling thread is constructing. */
+    private void onConstruction() {
+        long first = useUpId();
+        // Keeps the members of other families out of the margin.
+        for (int i = 0; i < MARGIN; i++) {
+            useUpId();
+        }
+        // A thread has its id before it inherits values.
+        ids.add(first - 1);
+        creators.add(Thread.currentThread().threadId());
     }
 
     /** Returns true if this JVM numbers its threads as expected. One attempt may fail because of another thread. */
@@ -55,14 +63,15 @@ final class ThreadFamily {
                         family.call(() -> new Thread("never started")).threadId()));
     }
 
-    /** Runs code in the calling thread. The threads that it creates are members. */
+    /** Runs code in the calling thread. The threads that it creates are members, and of no other family. */
     <T> T call(Supplier<T> code) {
-        membership.set(true);
+        ThreadFamily outer = OF_THREAD.get();
+        OF_THREAD.set(this);
         creators.add(Thread.currentThread().threadId());
         try {
             return code.get();
         } finally {
-            membership.remove();
+            OF_THREAD.set(outer);
         }
     }
 

@@ -17,6 +17,14 @@ class ThreadFamilyTest {
                 .orElseThrow();
     }
 
+    /** JUnit's pool may add a thread while an application starts, and run later tests in it. */
+    @Test
+    void aThreadOfAnotherFamilyCanCreateMembers() {
+        for (int i = 0; i < 20; i++) {
+            assertThat(new ThreadFamily().call(ThreadFamily::works)).isTrue();
+        }
+    }
+
     @Test
     void aThreadThatAStrangerStartsIsNoMember() {
         long mistaken = newMember();
