@@ -34,8 +34,14 @@ final class ThreadFamily {
 
     private final NavigableSet<Long> ids = new ConcurrentSkipListSet<>();
 
-    /** The threads that have run code of the family, as callers or as members that have created a thread. */
-    private final Set<Long> creators = ConcurrentHashMap.newKeySet();
+    /** The threads that have been in {@link #call}. Outside of it, they create threads that are no members. */
+    private final Set<Long> callers = ConcurrentHashMap.newKeySet();
+
+    /** The ids that were expected for threads which a caller has constructed. */
+    private final Set<Long> ofCallers = ConcurrentHashMap.newKeySet();
+
+    /** The members that have constructed a thread, also those whose own id was missed. */
+    private final Set<Long> parents = ConcurrentHashMap.newKeySet();
 
     ThreadFamily() {
         // The first run of this code links classes, which gives other threads milliseconds to take the id of a member.
@@ -52,7 +58,12 @@ final class ThreadFamily {
         }
         // A thread has its id before it inherits values.
         ids.add(first - 1);
-        creators.add(Thread.currentThread().threadId());
+        long parentId = Thread.currentThread().threadId();
+        if (callers.contains(parentId)) {
+            ofCallers.add(first - 1);
+        } else {
+            parents.add(parentId);
+        }
     }
 
     /** Returns true if this JVM numbers its threads as expected. One attempt may fail because of another thread. */
@@ -67,7 +78,7 @@ final class ThreadFamily {
     <T> T call(Supplier<T> code) {
         ThreadFamily outer = OF_THREAD.get();
         OF_THREAD.set(this);
-        creators.add(Thread.currentThread().threadId());
+        callers.add(Thread.currentThread().threadId());
         try {
             return code.get();
         } finally {
@@ -75,9 +86,13 @@ final class ThreadFamily {
         }
     }
 
-    /** Removes a thread that a stranger to the family has started. It has only got the id that was expected for a member. */
+    /**
+     * Removes a thread that has only got the id that was expected for a member. It shows by its starter: a stranger to the family, or a
+     * caller although a member was constructing a thread.
+     */
     void onStart(long threadId, long starterId) {
-        if (!creators.contains(starterId) && !ids.contains(starterId)) {
+        boolean isOfCall = callers.contains(starterId) && ofCallers.contains(threadId);
+        if (!isOfCall && !parents.contains(starterId) && !ids.contains(starterId)) {
             ids.remove(threadId);
         }
     }

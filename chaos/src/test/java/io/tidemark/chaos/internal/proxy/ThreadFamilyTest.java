@@ -1,5 +1,7 @@
 package io.tidemark.chaos.internal.proxy;
 
+import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
@@ -8,10 +10,14 @@ import org.junit.jupiter.api.Test;
 class ThreadFamilyTest {
     private final ThreadFamily family = new ThreadFamily();
 
-    /** Another test may construct a thread at the same moment, and take the expected id. */
     private long newMember() {
-        return Stream.generate(
-                        () -> family.call(() -> new Thread("never started")).threadId())
+        return memberAmong(() -> family.call(() -> new Thread("never started")));
+    }
+
+    /** Another test may construct a thread at the same moment, and take the expected id. */
+    private long memberAmong(Supplier<Thread> threads) {
+        return Stream.generate(threads)
+                .map(Thread::threadId)
                 .filter(family::contains)
                 .findFirst()
                 .orElseThrow();
@@ -32,6 +38,20 @@ class ThreadFamilyTest {
         family.onStart(mistaken, Long.MAX_VALUE);
 
         assertThat(family.contains(mistaken)).isFalse();
+    }
+
+    /** After it has started an instance, the thread of a verdict creates the producer of the input, while the instance creates its own. */
+    @Test
+    void aThreadThatACallerStartsIsNoMemberIfAMemberWasConstructingOne() throws InterruptedException {
+        AtomicLong mistaken = new AtomicLong();
+        Thread member = family.call(() -> new Thread(() -> mistaken.set(memberAmong(() -> new Thread("never started")))));
+        member.start();
+        member.join();
+
+        family.onStart(mistaken.get(), Thread.currentThread().threadId());
+
+        assertThat(mistaken).hasPositiveValue();
+        assertThat(family.contains(mistaken.get())).isFalse();
     }
 
     @Test
