@@ -28,7 +28,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that need a JVM of their own: one that a breakpoint freezes, and one that prefers IPv6. */
-@Tag("slow")
+@Tag("long")
 @Timeout(180)
 class OtherJvmIT {
     @TempDir

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
@@ -23,14 +22,10 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests that a replay gives each place of a {@link CountedPair} its true guarantee, and that its own count agrees. */
-@Tag("slow")
+@Tag("long")
 class CountedReplaysIT {
-    /** The gate has a changed table and a lost call. */
-    private static final Set<CountedPair> SHORT = Set.of(CountedPair.ORDER_COUNT, CountedPair.SHARED_KEY);
-
     static Stream<Arguments> cases() {
         return Stream.of(CountedPair.values())
-                .filter(pair -> !VerdictsIT.IS_SHORT || SHORT.contains(pair))
                 .filter(pair -> pair.name().matches(System.getProperty("io.tidemark.gallery.pairs", ".*")))
                 .flatMap(pair -> VerdictsIT.forms().map(form -> Arguments.of(pair, form)));
     }

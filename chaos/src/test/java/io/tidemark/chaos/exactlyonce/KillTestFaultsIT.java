@@ -75,6 +75,7 @@ class KillTestFaultsIT {
 
     @Tag("slow")
     @Test
+    @Tag("long")
     void processThatCommitsAfterItHasWrittenHolds() throws Exception {
         KillVerdict verdict = killProcess("commit-last").assertHolds();
 

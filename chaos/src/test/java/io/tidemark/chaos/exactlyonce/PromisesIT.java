@@ -143,6 +143,7 @@ class PromisesIT {
     }
 
     @Test
+    @Tag("long")
     void chainWhoseSecondApplicationReadsAbortedOutputRepeats() throws Exception {
         test.pipeline(1, running(RightPipelines.plainTransactionalLoop()))
                 .then("bills", "mailing", 1, running(WrongPipelines.readsUncommitted()))

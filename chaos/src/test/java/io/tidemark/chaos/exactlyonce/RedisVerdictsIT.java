@@ -1,5 +1,6 @@
 package io.tidemark.chaos.exactlyonce;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.Conclusion;
@@ -37,6 +38,7 @@ class RedisVerdictsIT extends Bookshop {
 
     @ParameterizedTest
     @CsvSource({"true, HOLDS", "false, BROKEN"})
+    @Tag("long")
     void findsTheKeysWithoutADescription(boolean isAtomic, Conclusion expected) throws Exception {
         ExactlyOnceVerdict verdict = test.only(ClientFault.LOSE_SERVICE_ANSWER)
                 .pipeline(1, booking(isAtomic))

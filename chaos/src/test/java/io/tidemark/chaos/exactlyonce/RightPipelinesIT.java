@@ -84,7 +84,7 @@ class RightPipelinesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void zombieThatIsFenced() throws Exception {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             acquit(seed, 2, name -> check(name).to(name + "-out"), RightPipelines.fencedZombie(), (run, random) -> {});
@@ -92,7 +92,7 @@ class RightPipelinesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void atLeastOnceWithASinkThatLeavesOutWhatItHas() throws Exception {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             Sink sink = new Sink();
@@ -106,7 +106,7 @@ class RightPipelinesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void offsetsThatAreKeptWithTheResults() throws Exception {
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             Sink sink = new Sink();
@@ -120,7 +120,7 @@ class RightPipelinesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void idempotentLoopWhileBrokersDie() throws Exception {
         acquit(
                 1,

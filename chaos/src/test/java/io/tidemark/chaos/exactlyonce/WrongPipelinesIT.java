@@ -129,7 +129,7 @@ class WrongPipelinesIT {
     }
 
     @Test
-    @Tag("slow")
+    @Tag("long")
     void ownOutputWithoutIsolationLoses() throws Exception {
         convictTransactional(1, WrongPipelines::readsItsOwnOutputUncommitted, Kind.LOST);
     }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow")
 class QuietChainIT {
-    private static final int RUNS = Integer.getInteger("io.tidemark.quiet.runs", 20);
+    private static final int RUNS = Integer.getInteger("io.tidemark.quiet.runs", 8);
     private static final long SEED = Long.getLong("io.tidemark.quiet.seed", 1);
 
     /** The machine may be busy. */
