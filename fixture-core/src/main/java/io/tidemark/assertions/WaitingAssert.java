@@ -177,7 +177,10 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
                     ? new Mismatch.Absent(subject.topic())
                     : failed.mismatch().apply(state);
             throw FailedAssertions.note(
-                    subject.cluster(), error, found == null ? new Mismatch.State(subject.topic()) : found, hasToldCause);
+                    subject.cluster(),
+                    error,
+                    found == null ? new Mismatch.State(subject.topic()) : found,
+                    hasToldCause);
         }
         return myself;
     }

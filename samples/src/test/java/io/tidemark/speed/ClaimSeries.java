@@ -26,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
@@ -115,6 +116,10 @@ final class ClaimSeries {
                 "hasValuesOfKey",
                 () -> orders.hasValuesOfKey(key, last),
                 finds(1, record -> record.key().equals(key) && record.value().equals(last)));
+        bench.assertion(
+                "withKey.hasValues",
+                () -> orders.withKey(key).hasValues(last),
+                finds(1, record -> record.key().equals(key) && record.value().equals(last)));
         bench.assertion("jsonValues.contains", () -> orders.jsonValues().contains(last), findsJson(1, last));
         if (padding > 0) {
             // A set of these values does not fit into the heap.
@@ -139,6 +144,11 @@ final class ClaimSeries {
                 "jsonValues.containsExactlyInAnyOrder",
                 () -> orders.jsonValues().containsExactlyInAnyOrder(values),
                 findsExactly(values, value -> read(value, JsonNode.class)));
+        Order[] typed = Stream.of(values).map(value -> read(value, Order.class)).toArray(Order[]::new);
+        bench.assertion(
+                "records.hasValues",
+                () -> orders.records(String.class, Order.class).hasValues(typed),
+                findsExactly(values, value -> read(value, Order.class)));
         bench.assertion(
                 "records.satisfy",
                 () -> orders.records(String.class, Order.class).satisfy(all -> all.hasSize(size)),

@@ -48,6 +48,9 @@ final class FaultSeries {
             Orders.write(cluster, "orders", 0, 5 * bench.size(), 0);
             leaders(bench, cluster, plain, ORDERS);
             bench.alone("kill, heal", () -> chaos.kill(1).heal());
+            bench.alone("fenceBroker, heal", () -> chaos.fenceBroker(1).heal());
+            bench.alone(
+                    "outage, heal", () -> chaos.outage().untilHealed().maybe().heal());
             bench.alone("rollingRestart", () -> chaos.rollingRestart(Duration.ZERO));
             bench.alone("pause, links, requests, disk, heal", () -> {
                 chaos.pause(1)

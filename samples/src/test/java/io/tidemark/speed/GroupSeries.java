@@ -7,6 +7,7 @@ import io.tidemark.Cluster;
 import io.tidemark.GroupHandle;
 import io.tidemark.OpenTransaction;
 import io.tidemark.PartitionHandle;
+import io.tidemark.chaos.Chaos;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
@@ -89,6 +90,12 @@ final class GroupSeries {
                     "hasCommitted of each",
                     () -> all.forEach(one ->
                             assertThat(billing).hasCommitted(TOPIC, one.partition(), committed.get(one.toString()))));
+            bench.alone(
+                    "hasLag of each",
+                    () -> all.forEach(one -> assertThat(billing).hasLag(TOPIC, one.partition(), 0)));
+            bench.alone(
+                    "hasNotCommitted for each",
+                    () -> all.forEach(_ -> assertThat(billing).hasNotCommitted("bills", 0)));
             MBeanServer beans = cluster.metrics().beans(1);
             Set<ObjectName> ofPartitions = beans.queryNames(new ObjectName("*:topic=orders,partition=*,*"), null);
             assertThat(ofPartitions).hasSameSizeAs(all);
@@ -128,6 +135,9 @@ final class GroupSeries {
             GroupHandle workers = cluster.group(BILLING);
             assertThat(workers).eventually(PATIENCE).hasNoLag();
             bench.alone("hasNoLag", () -> assertThat(workers).hasNoLag());
+            bench.alone(
+                    "hasAccepted, hasDeliveryCount",
+                    () -> assertThat(workers).hasAccepted(TOPIC, 0, 0).hasDeliveryCount(TOPIC, 0, 0, 1));
             bench.alone(
                     "sharePartitions",
                     () -> assertThat(workers.sharePartitions()).hasSize(bench.size()));
@@ -217,6 +227,12 @@ final class GroupSeries {
             bench.assertion("awaitStable", () -> billing.awaitStable(bench.size(), PATIENCE), described);
             bench.alone("hasNoLag", () -> assertThat(billing).hasNoLag());
             bench.alone("unfinishedWork", cluster::unfinishedWork);
+            try (Chaos chaos = Chaos.on(cluster)) {
+                bench.alone("addMember, heal", () -> {
+                    chaos.group(BILLING).addMember();
+                    chaos.maybe().heal();
+                });
+            }
         }
     }
 
@@ -343,17 +359,31 @@ final class GroupSeries {
     private static void finished(Bench bench, Cluster cluster, List<String> groups) throws Exception {
         Admin admin = cluster.clients().admin();
         Bench.Job byHand = () -> assertThat(lagOf(admin, groups)).isZero();
+        // An assertion on one group stands beside the requests for one group.
+        Bench.Job eachByHand = () -> {
+            for (String group : groups) {
+                assertThat(lagOf(admin, List.of(group))).isZero();
+            }
+        };
         byHand.run();
         bench.assertion(
                 "hasNoLag",
                 () -> groups.forEach(group -> assertThat(cluster.group(group)).hasNoLag()),
-                byHand);
+                eachByHand);
         bench.assertion(
                 "lag",
                 () -> groups.forEach(
                         group -> assertThat(cluster.group(group).lag().values()).containsOnly(0L)),
-                byHand);
+                eachByHand);
         bench.assertion("whenProcessed", () -> whenProcessed(cluster, groups), byHand);
+        bench.assertion(
+                "isProcessedBy",
+                () -> assertThat(cluster.topic(TOPIC))
+                        .eventually(PATIENCE)
+                        .isProcessedBy(
+                                groups.getFirst(),
+                                groups.subList(1, groups.size()).toArray(String[]::new)),
+                byHand);
         bench.assertion(
                 "doesNotFire on lag",
                 () -> assertThat(cluster.metrics()).doesNotFire("kafka_consumergroup_lag > 0"),

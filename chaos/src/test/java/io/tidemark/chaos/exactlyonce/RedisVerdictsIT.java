@@ -1,6 +1,5 @@
 package io.tidemark.chaos.exactlyonce;
 
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.tidemark.chaos.Conclusion;
@@ -8,6 +7,7 @@ import io.tidemark.chaos.NeedsServers;
 import io.tidemark.chaos.Servers;
 import io.tidemark.requests.ClientFault;
 import java.net.URI;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

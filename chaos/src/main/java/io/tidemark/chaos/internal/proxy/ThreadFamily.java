@@ -1,12 +1,12 @@
 package io.tidemark.chaos.internal.proxy;
 
-import org.jspecify.annotations.Nullable;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The threads that some code creates, and those that these create. Thread-safe.

@@ -1,9 +1,9 @@
 package io.tidemark.chaos.internal.proxy;
 
-import java.util.function.Supplier;
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +44,8 @@ class ThreadFamilyTest {
     @Test
     void aThreadThatACallerStartsIsNoMemberIfAMemberWasConstructingOne() throws InterruptedException {
         AtomicLong mistaken = new AtomicLong();
-        Thread member = family.call(() -> new Thread(() -> mistaken.set(memberAmong(() -> new Thread("never started")))));
+        Thread member =
+                family.call(() -> new Thread(() -> mistaken.set(memberAmong(() -> new Thread("never started")))));
         member.start();
         member.join();
 

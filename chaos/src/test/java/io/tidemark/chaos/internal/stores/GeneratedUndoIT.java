@@ -35,7 +35,9 @@ class GeneratedUndoIT {
     @MethodSource("stores")
     void dumpsAreEqualApartFromTheSecondWritersRows(String kind) throws Exception {
         assertEqualDumps(
-                kind, Long.getLong("io.tidemark.undo.from", 1), Integer.getInteger("io.tidemark.undo.seeds", FEW_SEEDS));
+                kind,
+                Long.getLong("io.tidemark.undo.from", 1),
+                Integer.getInteger("io.tidemark.undo.seeds", FEW_SEEDS));
     }
 
     private static void assertEqualDumps(String kind, long first, int count) throws Exception {

@@ -24,10 +24,13 @@ public final class ClientTime {
     private static final long SLICE_MS = 5;
     private static final long SLICE_NANOS = TimeUnit.MILLISECONDS.toNanos(SLICE_MS);
 
-    /** Shorter than the default timeouts of requests and sessions, so that healthy clients do not exceed them. */
-    private static final long STEP_MS = 5_000;
+    private static final long SHORT_STEP_MS = 5_000;
 
-    private static final int MOST_STEPS = 100;
+    /** Shorter than the default timeout of requests. After a longer step, each client with an open fetch has to reconnect. */
+    private static final long LONG_STEP_MS = 25_000;
+
+    private static final int USUAL_STEPS = 100;
+    private static final int MOST_STEPS = 300;
 
     private static final WaitingThreads THREADS = new WaitingThreads(System::nanoTime);
     private static final SteppedClock CLOCK = new SteppedClock(THREADS);
@@ -45,7 +48,7 @@ public final class ClientTime {
      * @param advanceBrokers advances the clock of the brokers by a step, and returns when they have had a turn to answer
      */
     public static void advance(long ms, LongConsumer advanceBrokers) {
-        long stepMs = Math.max(STEP_MS, ms / MOST_STEPS);
+        long stepMs = Math.max(Math.clamp(ms / USUAL_STEPS, SHORT_STEP_MS, LONG_STEP_MS), ms / MOST_STEPS);
         THREADS.awaitTurn();
         for (long leftMs = ms; leftMs > 0; leftMs -= stepMs) {
             advanceBrokers.accept(Math.min(stepMs, leftMs));

@@ -107,7 +107,8 @@ final class Steps {
                             "",
                             actual,
                             Collections.nCopies(Math.max(0, expected - actual), "30"),
-                            Collections.nCopies(Math.max(0, actual - expected), "40")), false);
+                            Collections.nCopies(Math.max(0, actual - expected), "40")),
+                    false);
         }
     }
 }
