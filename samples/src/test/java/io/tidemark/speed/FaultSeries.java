@@ -1,5 +1,6 @@
 package io.tidemark.speed;
 
+import io.tidemark.chaos.ChaosIncident;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 
 import io.tidemark.Cluster;
@@ -146,6 +147,13 @@ final class FaultSeries {
         try (Cluster cluster = withOrders(bench, 1).start();
                 Chaos chaos = Chaos.on(cluster)) {
             Bench.Job write = () -> Orders.write(cluster, "orders", 0, bench.size(), 0);
+            write.run();
+            bench.alone("writes through an incident", () -> {
+                ChaosIncident incident = chaos.incidents().topic("orders").unansweredWrite();
+                write.run();
+                incident.awaitOver(Duration.ofMinutes(1));
+            });
+            cluster.reset();
             write.run();
             bench.alone("losePower, heal", () -> chaos.losePower(1).heal());
             bench.alone("evict, flipBit, heal", () -> {

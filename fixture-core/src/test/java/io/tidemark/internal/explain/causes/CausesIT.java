@@ -1,5 +1,6 @@
 package io.tidemark.internal.explain.causes;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -74,6 +75,17 @@ class CausesIT {
 
             assertThat(findingsOf(scene, new AssertionError("too few or too many records")))
                     .doesNotContain(EXPECTED.getString(mistake.toString()), "The evidence lacks");
+        }
+    }
+
+    @Test
+    void aClientThatHasOnlyAskedForMetadataIsNotToldToFlush() {
+        try (Scene scene = new Scene()) {
+            scene.producer("shop", "enable.idempotence=false").partitionsFor("orders");
+
+            assertThat(findingsOf(scene, new WrongCount(1, 0).withNumericValues(scene.cluster())))
+                    .contains("[shop] has looked up orders")
+                    .doesNotContain("flush()");
         }
     }
 
