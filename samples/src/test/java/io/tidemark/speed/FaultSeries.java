@@ -1,11 +1,11 @@
 package io.tidemark.speed;
 
-import io.tidemark.chaos.ChaosIncident;
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
 
 import io.tidemark.Cluster;
 import io.tidemark.broker.disk.FileTree;
 import io.tidemark.chaos.Chaos;
+import io.tidemark.chaos.ChaosIncident;
 import io.tidemark.settings.HeldReplicas;
 import java.nio.file.Files;
 import java.nio.file.Path;
