@@ -68,7 +68,11 @@ class ChaosRulesTest {
                 MODULE,
                 Map.of(
                         GeneralRules.NO_STATIC_STATE,
-                        Map.of("ConcurrentRuns", "runs on different clusters share the sockets of the JVM"),
+                        Map.of(
+                                "ConcurrentRuns",
+                                "runs on different clusters share the sockets of the JVM",
+                                "ThreadFamily",
+                                "a thread of the JVM belongs to at most one family, whichever run has created it"),
                         GeneralRules.NO_REFLECTION,
                         Map.of(
                                 "H2Server",
