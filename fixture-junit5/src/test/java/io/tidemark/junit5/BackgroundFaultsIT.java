@@ -85,7 +85,7 @@ class BackgroundFaultsIT {
         assertThatThrownBy(() -> BackgroundFaults.play(chaos, Schedule.parse("at 9 ms kill 7")))
                 .isInstanceOf(IllegalArgumentException.class);
         assertThatThrownBy(() -> BackgroundFaults.play(chaos, Schedule.parse("at 0 ms addBroker 1")))
-                .hasMessageContaining("Step [at 0 ms addBroker 1] failed");
+                .hasMessageContaining("Entry [at 0 ms addBroker 1] failed");
 
         BackgroundFaults faults = BackgroundFaults.play(
                 chaos, Schedule.parse("at 0 ms kill 1\nwhen broken heal"), Map.of("broken", () -> {
@@ -113,7 +113,7 @@ class BackgroundFaultsIT {
     void aStepThatNeverCameFailsTheTestUnlessItIsOptional(Chaos chaos) {
         BackgroundFaults late =
                 BackgroundFaults.play(chaos, Schedule.parse("at 0 ms skew 1 5ms\nat 3600000 ms kill 1"));
-        assertThatThrownBy(late::close).hasMessageContaining("ended before the step [at 3600000 ms kill 1]");
+        assertThatThrownBy(late::close).hasMessageContaining("ended before the entry [at 3600000 ms kill 1]");
 
         BackgroundFaults.play(
                         chaos, Schedule.parse("at 0 ms skew 1 5ms\nat 3600000 ms maybe kill 1\nat 3600001 ms heal"))

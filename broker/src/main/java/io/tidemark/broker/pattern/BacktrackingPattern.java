@@ -23,7 +23,7 @@ record BacktrackingPattern(Pattern pattern) implements BoundedPattern {
     public boolean isFoundInOrFail(String text) {
         return run(text, Matcher::find, () -> {
             throw BoundedPattern.invalid(
-                    pattern.pattern(), "it needs more than " + MAX_READS + " steps for a text, or too much stack");
+                    pattern.pattern(), "it needs more than " + MAX_READS + " reads of a text, or too much stack");
         });
     }
 

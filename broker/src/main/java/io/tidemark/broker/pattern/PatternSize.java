@@ -82,7 +82,7 @@ final class PatternSize {
             default -> add(Cost.CHARACTER);
         }
         Cost total = before.plus(last);
-        require(total.steps(), MAX_STEPS, "steps with its repetitions written out");
+        require(total.steps(), MAX_STEPS, "operations with its repetitions written out");
         require(total.choices(), MAX_CHOICES, "choices and groups with its repetitions written out");
     }
 

@@ -48,13 +48,13 @@ class BoundedPatternTest {
     void refusesWhatWouldExhaustTheHeapOrTheStack() {
         Map.of(
                         "((a{1000}){1000}){1000}",
-                        "50000 steps",
+                        "50000 operations",
                         "a{1000}(?i){1000}(?i){1000}",
-                        "50000 steps",
+                        "50000 operations",
                         "a{1000}\\Q\\E{1000}\\Q\\E{1000}",
-                        "50000 steps",
+                        "50000 operations",
                         "(a{1000}[[:alpha:])]){1000}",
-                        "50000 steps",
+                        "50000 operations",
                         "(".repeat(10_000) + "a" + ")".repeat(10_000),
                         "100 groups inside each other",
                         "a?".repeat(10_000),
@@ -135,7 +135,7 @@ class BoundedPatternTest {
     void stopsTheJdkWhereOnlyItCanMatch() {
         assertThatExceptionOfType(PatternSyntaxException.class)
                 .isThrownBy(() -> BoundedPattern.ofJava("(?!b)(.*a){25}c").isFoundInOrFail("a".repeat(60)))
-                .withMessageContaining("more than 1000000 steps");
+                .withMessageContaining("more than 1000000 reads");
         assertThat(BoundedPattern.ofJava("(?!b)(.*a){25}").matches("a".repeat(60) + "b"))
                 .isFalse();
         assertThat(BoundedPattern.ofJava("(?!b)(a|bc)*x").matches("a".repeat(100_000)))

@@ -557,7 +557,7 @@ class HistoryCheckerTest {
 
                 BROKEN: 3 sends, 2 acknowledged, 0 transactions, 1 records polled
                   faults (1)
-                    lost-write in orders-0: [b] of shop was acknowledged at offset 1 (step 3), but auditor read from 0\
+                    lost-write in orders-0: [b] of shop was acknowledged at offset 1 (event 3), but auditor read from 0\
                  to 2 without seeing it
                   unknown (1)
                     outcome of [c] unknown to its client: it was not seen, and may still appear (TimeoutException)

@@ -202,7 +202,7 @@ class ScheduleIT {
 
         assertThatThrownBy(() -> impossible.play(cluster, chaos, CONVERGENCE))
                 .isInstanceOf(AssertionError.class)
-                .hasMessageContaining("Step [at 1 ms moveGroup billing] failed");
+                .hasMessageContaining("Entry [at 1 ms moveGroup billing] failed");
         Schedule ofNobody = Schedule.parse("at 1 ms kill 1\nat 2 ms maybe kill 9");
         assertThatThrownBy(() -> ofNobody.play(cluster, chaos, CONVERGENCE))
                 .isInstanceOf(IllegalArgumentException.class)

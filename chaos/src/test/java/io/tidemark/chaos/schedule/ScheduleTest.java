@@ -336,7 +336,7 @@ class ScheduleTest {
     void whatIsNoStepIsRefusedWithItsLine() {
         assertThatThrownBy(() -> Schedule.parse("at 1 ms kill 1\nkill 2"))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("Line 2 is not a step of a schedule: [kill 2]");
+                .hasMessageContaining("Line 2 is not an entry of a schedule: [kill 2]");
         assertThatThrownBy(() -> Schedule.parse("at 1 ms kick 1")).hasMessageContaining("Unknown action [kick]");
         assertThatThrownBy(() -> Schedule.parse("at 1 ms cut 1"))
                 .hasMessageContaining("Invalid arguments [1] for [cut]: expected a node's id, then a node's id");

@@ -252,7 +252,7 @@ class LimitsTest {
                 .id();
 
         rest.register("pattern", json("'properties':{'" + "a".repeat(60) + "':{}}"))
-                .hasError(42201, "steps");
+                .hasError(42201, "reads of a text");
     }
 
     @ParameterizedTest

@@ -160,7 +160,7 @@ public final class Findings {
             if (cause != null) {
                 kept.add(new TimelineEvent(timeMs, Kind.WARNING, cause.subject(), text, cause.detail()));
             } else if (i < findings.explaining) {
-                kept.add(new TimelineEvent(timeMs, Kind.WARNING, "finding", text, Finding.OTHER));
+                kept.add(new TimelineEvent(timeMs, Kind.WARNING, "remark", text, Finding.OTHER));
             } else {
                 kept.add(new TimelineEvent(timeMs, Kind.WARNING, "context", text, Finding.CONTEXT));
             }

@@ -38,9 +38,9 @@ final class StoryRun {
             return Button.disabled("The end");
         }
         Story.Step step = steps.get(doneCount);
-        return new Button("Step " + (doneCount + 1) + " of " + steps.size() + ": " + step.label(), "", true, () -> {
+        return new Button("Part " + (doneCount + 1) + " of " + steps.size() + ": " + step.label(), "", true, () -> {
             String beforeHtml = focus() == Story.Focus.RECORDS && doneCount > 0
-                    ? Html.element("p", "note", "The log before the last step:")
+                    ? Html.element("p", "note", "The log before this part:")
                             + RecordsView.strip(cluster.partition(Story.TOPIC, 0))
                     : "";
             step.action().run();

@@ -105,7 +105,7 @@ public final class StartedClusters {
             }
         } else if (failure != null && !begun.isEmpty()) {
             findings.gap(
-                    "The test ran beside others and shared their habits or incidents. The last of them has the findings.");
+                    "The test ran beside others and shared their habits or incidents. The last of them has the entries in the report.");
         }
         return !begun.isEmpty();
     }

@@ -68,7 +68,7 @@ class RunnersIT {
 
     @Test
     void unknownHabitFailsTheRun() {
-        assertThat(part("typo")).contains("session has failed: The manners of a cluster cannot be [wurst]");
+        assertThat(part("typo")).contains("session has failed: The habits of a cluster cannot be [wurst]");
     }
 
     @Test

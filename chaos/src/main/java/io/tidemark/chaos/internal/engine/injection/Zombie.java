@@ -27,7 +27,7 @@ final class Zombie {
 
     static StepFault fault() {
         FaultName name = new FaultName(
-                "a zombie", "zombie", Link.BEFORE, "the application stalls before its %s, and loses its partitions");
+                "a zombie", "zombie", Link.BEFORE, "the application is paused before its %s, and loses its partitions");
         return new StepFault(ClientFault.REBALANCE, name, NEEDS, any -> true, StepFault.Trait.REBALANCES)
                 .at((profile, possible) -> steps(profile))
                 .beginning((hit, injector) -> hit.gateway().pause())

@@ -208,7 +208,7 @@ final class AvroComparison {
         steps += more;
         if (steps > MAX_STEPS) {
             throw RegistryError.INVALID_SCHEMA.exception(
-                    "The Avro schemas cannot be compared in " + MAX_STEPS + " steps: simplify their unions");
+                    "The Avro schemas cannot be compared in " + MAX_STEPS + " operations: simplify their unions");
         }
     }
 }

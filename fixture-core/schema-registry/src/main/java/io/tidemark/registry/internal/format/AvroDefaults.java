@@ -104,7 +104,7 @@ final class AvroDefaults {
     }
 
     private boolean fits(Schema schema, @Nullable JsonValue value) {
-        SchemaLimits.require(++steps, SchemaLimits.MAX_TOKENS, "steps to check the defaults of a schema");
+        SchemaLimits.require(++steps, SchemaLimits.MAX_TOKENS, "operations to check the defaults of a schema");
         if (value == null) {
             return false;
         }

@@ -138,7 +138,7 @@ final class JsonComparison {
         steps += more;
         if (steps > MOST_STEPS) {
             throw RegistryError.INVALID_SCHEMA.exception("The JSON schemas cannot be compared in " + MOST_STEPS
-                    + " steps: simplify their unions and patterns");
+                    + " operations: simplify their unions and patterns");
         }
     }
 

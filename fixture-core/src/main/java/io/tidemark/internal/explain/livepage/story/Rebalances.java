@@ -12,7 +12,7 @@ final class Rebalances {
         return new Story(
                 "Partition assignment",
                 "The group billing will read six partitions, with the consumer protocol of KIP-848."
-                        + " Its members send heartbeats only when you take a step.",
+                        + " Its members send heartbeats only when you go to the next part.",
                 Story.Focus.GROUPS,
                 topic -> topic.partitions(6),
                 Rebalances::steps);
