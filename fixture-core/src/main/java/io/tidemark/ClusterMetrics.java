@@ -35,6 +35,15 @@ import javax.management.MBeanServer;
  *       Kafka, it does not include the reads that a fetch makes after it has waited for records. Nor does it include the time for which
  *       an append keeps a response from being sent.
  *   <li><b>{@code up} has a value for every node,</b> even for one that is down. In production, Prometheus adds this metric itself.
+ *   <li><b>Messages and bytes are reported twice,</b> as in Kafka: once for each topic, and once as a total without the
+ *       label {@code topic}. Select {@code {topic!=""}} or {@code {topic=""}} before you add them up.
+ *   <li><b>The lag of a group is a difference of offsets,</b> as exporters measure it. So it also counts transaction
+ *       markers, which the assertion {@code hasLag} does not.
+ *   <li><b>Every replica reports the lag of its last stable offset,</b> with the labels {@code topic} and
+ *       {@code partition}. Every open transaction causes that lag, so let an alert count the late transactions instead.
+ *   <li><b>A transaction is late,</b> as in Kafka, if the timestamp of its last batch is older than
+ *       {@code transaction.max.timeout.ms} plus 5 minutes, which is 20 minutes by default. A healthy transaction is
+ *       therefore late too if its records have old timestamps.
  *   <li><b>A transaction is not late</b> if it writes after the test has advanced the clock, although its producer keeps the system's
  *       time. After an election or a restart, it can count as late until it writes again.
  * </ul>
@@ -100,7 +109,17 @@ public final class ClusterMetrics {
     }
 
     /**
-     * Serves the metrics like {@link #serve()}, at a port that is in the configuration of Prometheus.
+     * Serves the metrics like {@link #serve()}, at a port that is in the configuration of Prometheus. All nodes share
+     * that port. Set {@code honor_labels}, so that Prometheus does not overwrite the label {@code instance}:
+     *
+     * <pre>{@code
+     * scrape_configs:
+     *   - job_name: kafka
+     *     scrape_interval: 1s
+     *     honor_labels: true
+     *     static_configs:
+     *       - targets: ['127.0.0.1:9404']
+     * }</pre>
      *
      * @throws IllegalStateException if this cluster already serves them at another port
      * @throws java.io.UncheckedIOException if the port is in use
@@ -113,7 +132,8 @@ public final class ClusterMetrics {
      * Returns a server with the JMX beans of a node under Kafka's names, for example
      * {@code kafka.server:type=ReplicaManager,name=UnderReplicatedPartitions}. It has the beans that the node has now,
      * such as those of topics with records. Reading an attribute returns its current value. Each node has a server of its
-     * own, because the beans of all brokers have the same names.
+     * own, because the beans of all brokers have the same names. Beans that count events have the attribute
+     * {@code Count}, but no rates such as {@code OneMinuteRate}.
      *
      * <pre>{@code
      * ObjectName bean = new ObjectName("kafka.server:type=ReplicaManager,name=LeaderCount");

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 /**
  * Shows where the records of a tiered partition are, and moves them sooner than the topic's configs would (KIP-405).
  * Whole segments move, so neighbouring records move too. The methods wait for at most the cluster's start timeout.
- * Thread-safe.
+ * Only segments below the last stable offset can move, so end open transactions first. Thread-safe.
  *
  * <pre>{@code
  * PartitionTiers tiers = cluster.partition("orders", 0).tiers();

@@ -29,6 +29,36 @@ import java.util.stream.Collectors;
  * <pre>{@code
  * chaos.service(TieredStorage.class).fail();
  * }</pre>
+ *
+ * <p>The default store is the folder {@code remote-storage} beside the log directories, or the one that
+ * {@code rsm.config.dir} names. A restarted broker first reads the topic {@code __remote_log_metadata}, and until then
+ * answers fetches of remote records with REPLICA_NOT_AVAILABLE.
+ *
+ * <h2>Your own store</h2>
+ *
+ * <p>Name your {@code RemoteStorageManager} in {@code remote.log.storage.manager.class.name}, and pass its settings as
+ * broker configs with the prefix {@code rsm.config.}. The class path of the test needs version 4 of
+ * {@code kafka-storage-api} and {@code kafka-clients}. Jars in {@code remote.log.storage.manager.class.path} get a
+ * class loader of their own.
+ *
+ * <p>The brokers verify the checksum of each batch that the store returns. If a copy fails, they delete the partial
+ * copy at once. After a {@code RetriableRemoteStorageException}, they delete it only when a later copy has succeeded.
+ *
+ * <h2>Differences from Apache Kafka</h2>
+ *
+ * <ul>
+ *   <li>Segments move sooner. {@code remote.log.manager.task.interval.ms} is 100, and the brokers check the local
+ *       retention at that interval too.
+ *   <li>{@code __remote_log_metadata} has one partition and up to three replicas. Its minimum ISR is 2, or 1 with fewer
+ *       than three brokers. Change these values with {@code rlmm.config.remote.log.metadata.topic.*}. The only other
+ *       {@code rlmm.config.*} setting that has an effect is the {@code retention.ms} of that topic.
+ *   <li>That topic is flushed after each record. Its records have Kafka's format, but if it has several partitions, a
+ *       record may go to another partition than in Kafka.
+ *   <li>A broker makes only one call to the store at a time, and has no quotas, caches or metrics for it. It refuses a
+ *       custom {@code RemoteLogMetadataManager}.
+ *   <li>A share group's dead letter queue gets no key and no value for a record that is only in the remote store.
+ *   <li>{@code cluster.saveTo} saves the store only if it is the default folder. A recording never includes it.
+ * </ul>
  */
 @ApiStatus.Stable
 public final class TieredStorage implements FaultyService<TieredStorage.Faults> {
@@ -123,7 +153,7 @@ public final class TieredStorage implements FaultyService<TieredStorage.Faults> 
             this.listener = listener;
         }
 
-        /** Makes all copies, reads and deletions fail. */
+        /** Makes all copies, reads and deletions fail. Expired segments then stay in the store. */
         public ServiceFault fail() {
             return inject("fails", new RemoteFault.Failing(Set.of(Operation.values())));
         }
@@ -133,13 +163,17 @@ public final class TieredStorage implements FaultyService<TieredStorage.Faults> 
             return inject("fails to copy", new RemoteFault.Failing(Set.of(Operation.COPY)));
         }
 
-        /** Makes reads fail. Fetches and lookups by time that need remote records get UNKNOWN_SERVER_ERROR. */
+        /**
+         * Makes reads fail. Fetches and lookups by time that need remote records get UNKNOWN_SERVER_ERROR, after which
+         * Java consumers fetch again. A follower that needs these records stays out of the ISR.
+         */
         public ServiceFault failReads() {
             return inject("fails to read", new RemoteFault.Failing(Set.of(Operation.READ)));
         }
 
         /**
-         * Delays each copy, read and deletion, in real time. The heal ends the delays that are in progress.
+         * Delays each copy, read and deletion, in real time. The heal ends the delays that are in progress. A fetch
+         * that needs remote records waits for them, at most for its {@code fetch.max.wait.ms}.
          *
          * @throws IllegalArgumentException if the delay is less than a millisecond
          */
@@ -154,7 +188,7 @@ public final class TieredStorage implements FaultyService<TieredStorage.Faults> 
         }
 
         /**
-         * Hides the remote segment with an offset until the heal. Its metadata stays, so consumers cannot get past it.
+         * Makes the remote segment that contains an offset unreadable until the heal. Consumers get stuck before it.
          *
          * @throws IllegalArgumentException if the offset is not in remote storage
          */

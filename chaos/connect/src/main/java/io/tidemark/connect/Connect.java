@@ -20,13 +20,31 @@ import java.util.stream.Stream;
  * }</pre>
  *
  * <p>The jars of Kafka Connect 4.0 or later must be in {@code target/kafka}, or in the folder that the system property
- * {@code tidemark.kafka.jars} names.
+ * {@code tidemark.kafka.jars} names. To add workers to a running cluster, pass the settings to
+ * {@code cluster.services().start(...)}.
+ *
+ * <p>Each group of workers gets its own group id and internal topics. The consumer group of a sink connector is always
+ * {@code connect-<name>}, as in production. In a secured cluster, the workers use the same login as injected clients.
+ *
+ * <h2>Defaults that differ from Kafka's</h2>
+ *
+ * <ul>
+ *   <li>{@code key.converter} and {@code value.converter} are {@code StringConverter}. The converters also get the
+ *       client settings of the other services beside the cluster, such as the URL of a schema registry.
+ *   <li>{@code offset.flush.interval.ms} is 200 instead of 60000.
+ *   <li>{@code heartbeat.interval.ms} is 200 instead of 3000.
+ *   <li>{@code scheduled.rebalance.max.delay.ms} is 0 instead of 300000.
+ *   <li>{@code offset.storage.partitions} and {@code status.storage.partitions} are 1 instead of 25 and 5.
+ *   <li>The replication factor of the internal topics is the number of brokers, and at most 3.
+ *   <li>{@code plugin.discovery} is {@code service_load}. With {@link #pluginPath}, Kafka's {@code hybrid_warn}
+ *       applies, and the start takes longer.
+ * </ul>
  */
 @ApiStatus.Stable
 public final class Connect implements ServiceSpec<ConnectHandle> {
     private static final int MOST_WORKERS = 16;
 
-    /** The configs that the fixture sets, each with what to do instead. */
+    /** The configs that a test cannot set, each with the advice that the error gives. */
     private static final Map<String, String> RESERVED = Map.of(
             "bootstrap.servers", "workers use the cluster that starts them",
             "listeners", "ConnectHandle.url() returns the address",

@@ -9,6 +9,11 @@ import java.util.function.Consumer;
  * method throws {@link IllegalArgumentException} if there is no such worker, and {@link IllegalStateException} if its
  * process has ended. Thread-safe.
  *
+ * <p>After {@link #kill} or {@link #stop}, the other workers take over at once. After {@link #pause} or
+ * {@link #cutFromBrokers}, they wait until the sessions have expired. By default, that takes 10 s for the worker
+ * ({@code session.timeout.ms}), and 45 s for the consumer of a sink task ({@code consumer.session.timeout.ms}).
+ * {@link ConnectorHandle#snapshot()} shows which worker runs a task.
+ *
  * <pre>{@code
  * ServiceFault crash = chaos.service(ConnectHandle.class).kill(0);
  * crash.heal(); // the worker runs again

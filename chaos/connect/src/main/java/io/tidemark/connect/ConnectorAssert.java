@@ -23,7 +23,7 @@ import java.util.function.Predicate;
 public final class ConnectorAssert extends RepeatingAssert<ConnectorAssert, ConnectorHandle> {
     private final Duration timeout;
 
-    /** Withdraws the warning about the last wait of this chain. */
+    /** Records that an assertion has followed {@code eventually()}, so that the wait is not reported as unused. */
     private Runnable onUse = () -> {};
 
     private ConnectorAssert(ConnectorHandle connector, Duration timeout) {
@@ -69,7 +69,7 @@ public final class ConnectorAssert extends RepeatingAssert<ConnectorAssert, Conn
             if (e instanceof RuntimeException thrown && endsTheWait(thrown)) {
                 throw thrown;
             }
-            // The run after the timeout reports it.
+            // If the wait times out, the assertion runs once more and throws its error then.
             return false;
         }
     }

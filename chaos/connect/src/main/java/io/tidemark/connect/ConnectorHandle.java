@@ -45,7 +45,10 @@ public final class ConnectorHandle {
         return ConnectorState.of(workers.call("GET", path + "/status", ""), workers::numberOf);
     }
 
-    /** Replaces the whole config. On return it is stored; tasks are restarted with it soon after. */
+    /**
+     * Replaces the whole config. On return it is stored; tasks are restarted with it soon after. A recording lacks the
+     * secrets of a connector, so call this with the whole config after you have opened one.
+     */
     public ConnectorHandle configure(Map<String, String> config) {
         workers.put(name, config);
         return await("have a status", state -> true);
@@ -115,7 +118,7 @@ public final class ConnectorHandle {
         return this;
     }
 
-    /** @param expected completes "Expected the connector to" */
+    /** @param expected the rest of the error message that begins with "Expected the connector to" */
     ConnectorHandle await(String expected, Predicate<ConnectorState> condition) {
         if (!workers.until(Polling.TIMEOUT, () -> holds(condition), holds -> holds)) {
             throw timeout(expected);

@@ -31,7 +31,7 @@ public record RegistrySpec(
         schemas = List.copyOf(schemas);
     }
 
-    /** Sets the address to listen at. The default is 127.0.0.1 with the port 0, which stands for any free one. */
+    /** Sets the address at which the registry listens. The default is 127.0.0.1 with 0 for any free port. */
     public RegistrySpec address(String host, int port) {
         return new RegistrySpec(new InetSocketAddress(host, port), compatibility, usesPlain409, schemas);
     }
@@ -43,7 +43,8 @@ public record RegistrySpec(
 
     /**
      * Behaves like Confluent's registry before 8.0.4: it reports an incompatible schema with the {@code error_code} 409
-     * instead of 40901, and refuses an invalid default in Avro only with {@code normalize=true}.
+     * instead of 40901, and refuses an invalid default in Avro only with {@code normalize=true}. Otherwise the registry
+     * refuses every new Avro schema with an invalid default, with the code 42201, as Confluent's does since 8.2.
      */
     public RegistrySpec plain409() {
         return new RegistrySpec(address, compatibility, true, schemas);

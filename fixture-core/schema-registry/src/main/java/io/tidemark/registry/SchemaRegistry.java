@@ -33,7 +33,21 @@ import java.util.function.Consumer;
  * }
  * }</pre>
  *
+ * <h2>Formats and decoded records</h2>
+ *
+ * <p>A schema file ends in {@code .avsc}, {@code .json} or {@code .proto}. Avro needs {@code org.apache.avro:avro} on
+ * the class path. Protobuf needs {@code com.google.protobuf:protobuf-java} and
+ * {@code com.squareup.wire:wire-schema-jvm}.
+ *
+ * <p>{@link ReplicaRecord#keyText()} and {@link ReplicaRecord#valueText()} return data with a schema id as JSON, with
+ * byte fields in Base64. A record that cannot be decoded keeps its raw text, and
+ * {@link ReplicaRecord#decodingProblem()} returns the reason. Faults of the registry affect an assertion only if the
+ * test passes its own deserializer.
+ *
  * <h2>Metadata, rules and tags</h2>
+ *
+ * <p>For Confluent's data contracts, a client can register {@code metadata} and a {@code ruleSet} with a schema. The
+ * registry stores both, and the clients run the rules.
  *
  * <ul>
  *   <li>The same schema text with other metadata or rules counts as another schema, and gets its own id and GUID.
@@ -48,6 +62,8 @@ import java.util.function.Consumer;
  * <h2>Compatibility, compared with the real registries</h2>
  *
  * <ul>
+ *   <li>Violations have Confluent's names, but other messages. In Avro, an alias that matches several fields is
+ *       incompatible.
  *   <li><b>Tidemark is stricter than Confluent in two cases,</b> because these changes break readers. One is a numeric proto3 field
  *       without a label that becomes {@code repeated}, or the reverse. The other is a name that is added to {@code required} in a JSON
  *       schema and is not in {@code properties}.
@@ -152,7 +168,10 @@ public final class SchemaRegistry implements FaultyService<RegistryFaults> {
         return server.url();
     }
 
-    /** Returns the topic with the state: {@code _schemas}, with a random suffix in a cluster that already runs. */
+    /**
+     * Returns the topic with the state: {@code _schemas}, with a random suffix in a cluster that already runs. While
+     * that topic is unavailable, reads continue, and a change fails after 10 seconds with the error code 50002.
+     */
     public String topic() {
         return log.topic();
     }

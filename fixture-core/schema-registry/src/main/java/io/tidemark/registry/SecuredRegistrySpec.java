@@ -18,6 +18,25 @@ import org.jspecify.annotations.Nullable;
  *         .service(SchemaRegistry.spec().security(Security.PLAIN_TLS).user("billing", "secret"))
  *         .start();
  * }</pre>
+ *
+ * <p>{@link Cluster#clientConfig()}, injected clients and the clients of a Spring application get these settings of
+ * Confluent's serdes. Apicurio's serdes get their own settings for basic authentication and for TLS. A missing or wrong
+ * login gets the status 401.
+ *
+ * <ul>
+ *   <li>{@code PLAIN} demands HTTP basic authentication. The settings are
+ *       {@code basic.auth.credentials.source=USER_INFO} and {@code basic.auth.user.info}.
+ *   <li>{@code OAUTHBEARER} demands a fixed bearer token. The settings are
+ *       {@code bearer.auth.credentials.source=STATIC_TOKEN} and {@code bearer.auth.token}.
+ *   <li>{@code OAUTHBEARER_SIGNED} demands a token from the cluster's OAuth server, so the brokers must have this
+ *       security too. The setting is {@code bearer.auth.credentials.source=SASL_OAUTHBEARER_INHERIT}.
+ *   <li>{@code TLS}, or one of the above with {@code _TLS}, demands HTTPS. The certificate is from the registry's own
+ *       certificate authority. The settings are {@code schema.registry.ssl.truststore.type=PEM} and
+ *       {@code schema.registry.ssl.truststore.certificates}.
+ * </ul>
+ *
+ * <p>With {@code --schema-registry-security}, {@code tidemark.jar} starts a registry with the default login. It prints
+ * these settings, and writes each line break of the certificate as {@code \n}.
  */
 @ApiStatus.Stable
 public final class SecuredRegistrySpec implements ServiceSpec<SchemaRegistry> {

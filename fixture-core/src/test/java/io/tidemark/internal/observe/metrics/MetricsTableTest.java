@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 class MetricsTableTest {
-    private static final Path PAGE = Path.of("..", "samples", "docs", "metrics.md");
+    private static final Path PAGE = Path.of("..", "samples", "docs", "broker-features.md");
     private static final String START = "<!-- metrics -->\n";
     private static final String END = "<!-- end of metrics -->";
 
