@@ -118,7 +118,7 @@ public final class ConnectorHandle {
         return this;
     }
 
-    /** @param expected the rest of the error message that begins with "Expected the connector to" */
+    /** @param expected what the connector should do, for the error message "Expected ... to ... within ..." */
     ConnectorHandle await(String expected, Predicate<ConnectorState> condition) {
         if (!workers.until(Polling.TIMEOUT, () -> holds(condition), holds -> holds)) {
             throw timeout(expected);

@@ -109,6 +109,22 @@ import java.util.function.Consumer;
  *   <li>The registry does not serve Apicurio's content hashes or its API v2. Tidemark does not decode a record whose schema id is in
  *       Apicurio's record headers.
  * </ul>
+ *
+ * <h2>Limits of size</h2>
+ *
+ * <p>These limits apply to what clients send, and never to schemas that are already stored.
+ *
+ * <ul>
+ *   <li>A request or a schema may have 4 MiB, and a stored schema must fit {@code max.message.bytes} of the topic
+ *       {@code _schemas}. JSON and Avro may be nested 900 levels deep, and Protobuf 100. Beyond these and further
+ *       limits, which the error names, a request fails with the error 42209. A file that is too large causes an
+ *       {@code IllegalArgumentException}.
+ *   <li>The comparison of two schemas may take 2,000,000 operations in Avro and 1,000,000 in JSON Schema, and must fit
+ *       the stack of one thread. Beyond that, or with too complex a pattern in {@code patternProperties}, the request
+ *       fails with 42201. A comparison reports only its first 100 violations.
+ *   <li>A key or value stays undecoded if its JSON would have more than 16,777,216 characters, or if it has more than
+ *       1,000,000 values in Avro. The record's {@code decodingProblem()} then says why.
+ * </ul>
  */
 @ApiStatus.Stable
 public final class SchemaRegistry implements FaultyService<RegistryFaults> {
