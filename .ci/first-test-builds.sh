@@ -114,7 +114,7 @@ gradle_forks() {
   gradle_test FAILED --tests '*ForkTest' --tests '*CountingTest' -Dtidemark.manners=offset-gaps
   has_one_report build 3
   shows 1 '^  - The test fails only with tidemark.manners=offset-gaps'
-  grep -q CountingTest "$folder/build/tidemark/report.html" || fail "the page has lost the finding of a fork"
+  grep -q CountingTest "$folder/build/tidemark/report.html" || fail "the page has lost the entry of a fork"
   grep -q '^Tidemark repeats the failed test' "$log" || fail "the console does not show the search for the habit"
   # The repetitions have failed too.
   names_page 'More in '
@@ -129,7 +129,7 @@ gradle_forks() {
 }
 
 gradle_apache_kafka() {
-  block samples/docs/apache-kafka.md kotlin 1 >> "$folder/build.gradle.kts"
+  block samples/docs/backends.md kotlin 1 >> "$folder/build.gradle.kts"
   add_test ApacheTest 'assertNotEquals(0, ProcessHandle.current().children().count(), "the processes of the nodes");'
   gradle_test SUCCESSFUL --tests '*ApacheTest' -Dtidemark.backend=apache-kafka
   shows 1 ' PASSED$'
@@ -186,7 +186,7 @@ with_maven() {
 
   folder=$work/maven/forks
   project "$folder" /dev/null 1
-  insert "$folder" '</plugins>' "$(block samples/docs/verdict-in-ci.md xml 1)"
+  insert "$folder" '</plugins>' "$(block samples/docs/findings.md xml 1)"
   add_test FirstForkTest ''
   add_test SecondForkTest ''
   add_test ThirdForkIT ''

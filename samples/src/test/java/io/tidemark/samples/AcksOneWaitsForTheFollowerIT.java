@@ -24,6 +24,9 @@ import org.junit.jupiter.api.Test;
 /**
  * With fewer replicas in sync than {@code min.insync.replicas}, a write with acks=1 is still acknowledged. But the
  * record is committed, and visible to consumers, only when a follower is back in the ISR.
+ *
+ * <p>Consumers read only up to the high watermark, which does not advance while the ISR is smaller than its minimum
+ * (KIP-966). With acks=all, the leader would have refused the write with NOT_ENOUGH_REPLICAS.
  */
 @KafkaCluster(brokers = 2, topics = @Topic(name = "payments", replicationFactor = 2, config = "min.insync.replicas=2"))
 @WithoutHabits(Habit.OFFSET_GAPS)

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What the documents say about builds agrees with the poms and with the samples that {@code .ci/release} runs. */
@@ -15,6 +16,7 @@ class DocsBuildsTest {
     private static final String MAVEN =
             "<groupId>io\\.tidemark</groupId>\\s*<artifactId>(.+?)</artifactId>.*\\s*<version>(.+?)</version>";
     private static final String GRADLE = "\"io\\.tidemark:([\\w-]+):(.+?)\"";
+    private static final String ANY_ARTIFACT = "<artifactId>([^<]+)</artifactId>\\s*<version>([^<]+)</version>";
 
     @Test
     void readmeHasTheSameCoordinatesForGradleAndMaven() throws IOException {
@@ -28,6 +30,9 @@ class DocsBuildsTest {
         StringBuilder text = new StringBuilder(read("samples/compatibility/modular/pom.xml"));
         for (Path page : DocsTest.pages()) {
             text.append(Files.readString(page));
+        }
+        for (String recipe : recipes()) {
+            text.append(pomOf(recipe));
         }
         String version = all("<version>(.+)</version>", read("pom.xml")).get(0);
         List<String> published = publishedPoms().stream()
@@ -51,13 +56,50 @@ class DocsBuildsTest {
     }
 
     @Test
+    void everyRecipeIsInTheIndex() throws IOException {
+        List<String> listed = all("]\\(\\.\\./recipes/(.+?)\\)", read("samples/docs/recipes.md"));
+
+        assertThat(listed).isNotEmpty().containsExactlyInAnyOrderElementsOf(recipes());
+    }
+
+    @Test
+    void recipesHaveTheVersionsOfTheGuide() throws IOException {
+        List<String> guide = coordinates(ANY_ARTIFACT, read("samples/docs/new-project.md"));
+        List<String> names = guide.stream().map(DocsBuildsTest::withoutVersion).toList();
+
+        for (String recipe : recipes()) {
+            assertThat(coordinates(ANY_ARTIFACT, pomOf(recipe)))
+                    .as("the versions in the pom of the recipe %s", recipe)
+                    .filteredOn(artifact -> names.contains(withoutVersion(artifact)))
+                    .isNotEmpty()
+                    .isSubsetOf(guide);
+        }
+    }
+
+    @Test
     void moduleNamesAreTheDocumentedOnes() throws IOException {
-        String page = read("samples/docs/dependencies.md");
+        String page = read("samples/docs/versions.md");
         for (String pom : publishedPoms()) {
             for (String name : all("<module.name>(.+)</module.name>", pom)) {
                 assertThat(page).contains("| `" + artifact(pom) + "` | `" + name + "` |");
             }
         }
+    }
+
+    private static List<String> recipes() throws IOException {
+        try (Stream<Path> folders = Files.list(Path.of("recipes"))) {
+            return folders.filter(Files::isDirectory)
+                    .map(folder -> folder.getFileName().toString())
+                    .toList();
+        }
+    }
+
+    private static String pomOf(String recipe) throws IOException {
+        return read("samples/recipes/" + recipe + "/pom.xml");
+    }
+
+    private static String withoutVersion(String artifact) {
+        return artifact.substring(0, artifact.indexOf(':'));
     }
 
     private static List<String> publishedPoms() throws IOException {

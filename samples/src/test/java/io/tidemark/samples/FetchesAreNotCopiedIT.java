@@ -30,8 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
- * A broker sends records with {@code sendfile}, so their bytes reach the consumer although the broker never wrote them to
- * the socket. The JDK's Flight Recorder counts both sides.
+ * A broker need not copy records through its own memory to send them, because a batch has the same bytes on disk and on
+ * the network. With the system call {@code sendfile}, the kernel moves them from the page cache straight to the socket.
+ * For clients that use TLS, a broker has to copy the records in order to encrypt them, as Kafka does.
+ *
+ * <p>The JDK's Flight Recorder counts the bytes that the consumer reads from its sockets, and the bytes that the broker
+ * writes to them. It does not see {@code sendfile}. So the consumer seems to receive more than the broker has written,
+ * and the difference is exactly the size of the log: 100 batches of 1,070 bytes each.
+ *
+ * <p>To see the system calls themselves on Linux, put {@code strace -f -e trace=sendfile} before the Maven command.
  */
 @Isolated // records the sockets of the whole JVM
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Java has no sendfile there")

@@ -16,11 +16,23 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
-/** Experiments on what a log contains and when it reaches the disk. {@code docs/experiments.md} explains the numbers. */
+/**
+ * Experiments on what a log contains and when it reaches the disk. To learn from one, change a line, predict the
+ * result, and run it again. {@code docs/recipes.md} has the command.
+ */
 @WithoutHabits
 class LogExperimentsIT {
     private static final String FLUSHES = "kafka_log_logflushstats_logflushrateandtimems_count{instance=\"broker-1\"}";
 
+    /**
+     * How much space does a record take? Kafka stores and sends records in batches. This producer has a long
+     * {@code linger.ms}, so it puts both records into one batch.
+     *
+     * <p>The header of the batch takes 61 bytes, with its base offset, checksum, timestamps, producer id and more. Each
+     * record takes 7 bytes for its key, 17 for its value, and 7 for its other fields: length, attributes, timestamp
+     * delta, offset delta, key length, value length and number of headers. If you flush after each record, the log has
+     * two batches with a header each, and takes 184 bytes.
+     */
     @Test
     @KafkaCluster(topics = @Topic(name = "orders"))
     void twoRecordsAreABatchOf123Bytes(
@@ -35,6 +47,11 @@ class LogExperimentsIT {
         // docs: end
     }
 
+    /**
+     * Can you count records by subtracting two offsets? Each commit or abort appends a marker to the partitions of the
+     * transaction. A marker takes up an offset, but {@code poll} never returns it. So 3,000 records in three
+     * transactions end at offset 3,003.
+     */
     @Test
     @KafkaCluster(topics = @Topic(name = "orders"))
     void threeTransactionsEndAt3003(
@@ -58,6 +75,14 @@ class LogExperimentsIT {
         // docs: end
     }
 
+    /**
+     * Does compaction leave exactly one record for each key? The test writes 61 prices for each of three keys, and the
+     * last price of each key goes to a new segment.
+     *
+     * <p>Six records remain, not three, because the log cleaner never reads the active segment. It keeps the last price
+     * of each key in the closed segment, and does not know that there are newer ones. So a consumer of a compacted
+     * topic must expect to see a key more than once. The remaining records keep their offsets.
+     */
     @Test
     @KafkaCluster(
             config = "log.cleaner.backoff.ms=50",
@@ -90,7 +115,15 @@ class LogExperimentsIT {
         // docs: end
     }
 
-    /** The metric also counts the metadata log. An idle controller and an idempotent producer would add records to it. */
+    /**
+     * Is a record on disk when it is acknowledged with {@code acks=all}? Kafka's metric {@code LogFlushRateAndTimeMs}
+     * counts how often a broker has forced a log to disk with {@code fsync}. With the default configs, 100 records
+     * never force the log. {@code acks=all} only means that all replicas in the ISR have the record in their page
+     * cache, because Kafka relies on replication for durability.
+     *
+     * <p>The metric also counts the metadata log. An idle controller and an idempotent producer would add records to
+     * that log, so the test turns both off.
+     */
     @Test
     @KafkaCluster(
             config = "metadata.max.idle.interval.ms=0",

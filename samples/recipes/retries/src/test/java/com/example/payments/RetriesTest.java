@@ -1,55 +1,3 @@
-# Test retries and dead letter topics
-
-This recipe tests a Spring Kafka listener that tries a record three times, and then moves it to a dead letter topic. It needs only
-[the pom for Spring Boot](new-project.md#spring-boot).
-
-## The application
-
-Save this file as `src/main/java/com/example/payments/PaymentsApplication.java`. `Bank` stands for a service that can fail.
-
-```java
-package com.example.payments;
-
-import org.apache.kafka.common.TopicPartition;
-import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.context.annotation.Bean;
-import org.springframework.kafka.annotation.KafkaListener;
-import org.springframework.kafka.core.KafkaTemplate;
-import org.springframework.kafka.listener.DeadLetterPublishingRecoverer;
-import org.springframework.kafka.listener.DefaultErrorHandler;
-import org.springframework.util.backoff.FixedBackOff;
-
-@SpringBootApplication
-class PaymentsApplication {
-    interface Bank {
-        void charge(String payment);
-    }
-
-    private final Bank bank;
-
-    PaymentsApplication(Bank bank) {
-        this.bank = bank;
-    }
-
-    @KafkaListener(topics = "payments", groupId = "payments")
-    void pay(String payment) {
-        bank.charge(payment);
-    }
-
-    @Bean
-    static DefaultErrorHandler errorHandler(KafkaTemplate<?, ?> kafka) {
-        var deadLetters = new DeadLetterPublishingRecoverer(
-                kafka, (record, error) -> new TopicPartition("payments-dlt", record.partition()));
-        return new DefaultErrorHandler(deadLetters, new FixedBackOff(100, 2));
-    }
-}
-```
-
-## The tests
-
-Save this file as `src/test/java/com/example/payments/RetriesTest.java`, and run `mvn test`:
-
-```java
 package com.example.payments;
 
 import static io.tidemark.assertions.TidemarkAssertions.assertThat;
@@ -69,10 +17,22 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
 
+/**
+ * Tests the retries and the dead letter topic. The tests share one application and one cluster, so each test uses a
+ * value of its own.
+ *
+ * <p>If your listener has {@code @RetryableTopic}, Spring commits the offset as soon as it has moved a failed record to
+ * a retry topic. {@code whenProcessed} also waits for the listeners of the retry topics. Pass the names of these topics
+ * after the input, because their listeners may not have joined yet.
+ *
+ * <p>{@code ExactlyOnce.verify()} does not count a record in a dead letter topic as lost. It lists the record as "set
+ * aside", and asks whether that is allowed.
+ */
 @SpringBootTest(properties = "spring.kafka.consumer.auto-offset-reset=earliest")
 @Import(RetriesTest.FakeBank.class)
 @KafkaCluster(topics = {@Topic(name = "payments"), @Topic(name = "payments-dlt")})
 class RetriesTest {
+    /** Refuses the first attempt of each payment, and every attempt of a declined one. */
     static class FakeBank implements PaymentsApplication.Bank {
         final Map<String, Integer> attempts = new ConcurrentHashMap<>();
 
@@ -88,6 +48,10 @@ class RetriesTest {
     @Autowired
     FakeBank bank;
 
+    /**
+     * Checks that a record is not in the dead letter topic. {@code whenProcessed} first waits until the listener has
+     * finished with the record.
+     */
     @Test
     void paymentSucceedsAtTheSecondAttempt(Cluster cluster, Producer<String, String> producer) throws Exception {
         producer.send(new ProducerRecord<>("payments", "valid-1")).get();
@@ -104,6 +68,10 @@ class RetriesTest {
         assertThat(bank.attempts).containsEntry("declined-2", 3);
     }
 
+    /**
+     * The broker refuses the first dead letter. A wrong error handler would commit the offset anyway, and lose the
+     * payment.
+     */
     @Test
     void paymentIsKeptIfItsDeadLetterIsRefused(Cluster cluster, Chaos chaos, Producer<String, String> producer)
             throws Exception {
@@ -114,17 +82,3 @@ class RetriesTest {
         assertThat(cluster.topic("payments-dlt")).eventually().containsValues("declined-3");
     }
 }
-```
-
-- The first test checks that a record is *not* in the dead letter topic. [`whenProcessed`](processing.md)
-  first waits until the listener has finished with the record.
-- The third test makes the broker refuse the first dead letter. A wrong error handler would commit the offset anyway, and lose the payment.
-- The tests share one application and one cluster, so each test uses a value of its own.
-
-## Retry topics and verdicts
-
-With `@RetryableTopic`, Spring commits the offset as soon as it has moved a failed record to a retry topic. `whenProcessed` also waits
-for the listeners of the retry topics. Pass the names of these topics after the input, because their listeners may not have joined yet.
-
-A [verdict](first-verdict.md) does not count a record in a dead letter topic as lost. It lists the record as *set aside*, and [asks](effects.md#dead-letters)
-whether that is allowed.
