@@ -53,6 +53,7 @@ class DocsTest {
     private static final Pattern PACKAGE = Pattern.compile("package [\\w.]+;\n\n");
     private static final Pattern GUIDE = Pattern.compile("(?ms)^## Guide$.*?^## ");
     private static final Pattern LINK = Pattern.compile("]\\((\\S+\\.md)\\):");
+    private static final Pattern OTHER_CHECKS = Pattern.compile("(?i)replay|kill ?test|near miss|HistoryChecker");
 
     @Test
     void everySnippetIsAPieceOfATest() throws IOException {
@@ -120,17 +121,20 @@ class DocsTest {
 
     @Test
     void theGuideHasOnlyCompleteFiles() throws IOException {
-        List<Path> pages = GUIDE.matcher(Files.readString(Path.of("docs", "README.md")))
-                .results()
-                .flatMap(list -> LINK.matcher(list.group()).results())
-                .map(link -> Path.of("docs", link.group(1)))
-                .toList();
-
-        assertThat(pages)
+        assertThat(guide())
                 .isNotEmpty()
                 .allSatisfy(page -> assertThat(snippets(Files.readAllLines(page)))
                         .as("the Java examples of %s; each must begin with its package and an empty line", page)
                         .allMatch(DocsTest::isCompleteFile));
+    }
+
+    @Test
+    void theGuideLeavesOutTheOtherChecks() throws IOException {
+        for (Path page : guide()) {
+            assertThat(Files.readAllLines(page))
+                    .as("the lines of %s; these checks belong on the pages of the extras", page)
+                    .noneMatch(OTHER_CHECKS.asPredicate());
+        }
     }
 
     @Test
@@ -144,6 +148,14 @@ class DocsTest {
         List<Path> pages = new ArrayList<>(List.of(ROOT.resolve("README.md")));
         pages.addAll(files(Path.of("docs"), ".md"));
         return pages;
+    }
+
+    private static List<Path> guide() throws IOException {
+        return GUIDE.matcher(Files.readString(Path.of("docs", "README.md")))
+                .results()
+                .flatMap(list -> LINK.matcher(list.group()).results())
+                .map(link -> Path.of("docs", link.group(1)))
+                .toList();
     }
 
     private static boolean isCompleteFile(String snippet) {
