@@ -84,12 +84,14 @@ public final class Chaos implements AutoCloseable {
 
     /**
      * Kills a node like {@link #kill}, but the controller notices only when the broker's session expires. That takes
-     * Kafka's 9 s, unless the test sets {@code broker.session.timeout.ms}. Until then the leader of its partitions does not respond, and
-     * a restart waits. A heal does not wait for the 9 s.
+     * Kafka's 9 s, unless the test sets {@code broker.session.timeout.ms}. Until then the leader of its partitions does
+     * not respond, and a restart waits. A heal does not wait for the 9 s.
      *
      * <pre>{@code
      * chaos.killSilently(cluster.partition("orders", 0).leader());
      * }</pre>
+     *
+     * <p>Use this method also to kill several brokers before any election takes place.
      */
     public Chaos killSilently(int nodeId) {
         return fault("killSilently", nodeId, ClusterNode::killSilently);
@@ -99,6 +101,10 @@ public final class Chaos implements AutoCloseable {
      * Kills a node and removes from its files a part of the data that was never forced to disk, as a power loss does.
      * The cluster's seed decides which part. Kafka acknowledges records before it forces them to disk, so acknowledged
      * records that only this node had may be lost. Records that other replicas in the ISR have are safe.
+     *
+     * <p>The file {@code meta.properties} always survives, because Kafka writes it before the first start. If
+     * {@code tidemark.kafka.release} is a version before 4.1, a broker that was the last member of the ISR becomes the
+     * leader again after a power loss. Acknowledged records can then be lost (KIP-966).
      */
     public Chaos losePower(int nodeId) {
         long seed = activeFaults.nextSeed();
@@ -106,8 +112,11 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Cuts the power of a broker so that it loses a chosen part of one log: the batch that contains an offset, and all later
-     * ones. Everything else stays on its disk.
+     * Cuts the power of a broker so that it loses a chosen part of one log: the batch that contains an offset, and all
+     * later ones. Everything else stays on its disk.
+     *
+     * <p>A power loss keeps what was flushed, for example with {@code flush.messages=1}. To lose the marker of a
+     * transaction, find its offset with {@link PartitionHandle#markersOn(int)}.
      *
      * @throws IllegalArgumentException if the broker has no replica of the partition, or has forced that batch to disk
      */
@@ -116,8 +125,8 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Kills all nodes of a zone at one moment: the brokers of a rack, and the controllers that {@link ClusterNode#rack()} puts there.
-     * On return they are replaced as after {@link #kill}.
+     * Kills all nodes of a zone at one moment: the brokers of a rack, and the controllers that
+     * {@link ClusterNode#rack()} puts there. On return they are replaced as after {@link #kill}.
      *
      * @throws IllegalArgumentException if no node has this rack
      * @throws IllegalStateException if all nodes of the zone are down
@@ -128,8 +137,9 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Shuts each broker down and restarts it, one after the other, as {@link Cluster#rollingRestart(java.util.Map, Duration)} does.
-     * Separate controllers keep running. On return every replica is in its ISR. Leaders do not move back.
+     * Shuts each broker down and restarts it, one after the other, as {@link Cluster#rollingRestart(java.util.Map,
+     * Duration)} does. Separate controllers keep running. On return every replica is in its ISR. Leaders do not move
+     * back.
      *
      * @param downtime the time for which each broker stays down
      * @throws IllegalStateException if a broker does not run
@@ -151,8 +161,8 @@ public final class Chaos implements AutoCloseable {
 
     /**
      * Restarts a killed or stopped node, with the same address and data. On return a broker is registered, unfenced and
-     * caught up with the metadata; its replicas may rejoin the ISR later. A node that cannot reach a quorum of controllers
-     * only runs, and joins when it can.
+     * caught up with the metadata; its replicas may rejoin the ISR later. A node that cannot reach a quorum of
+     * controllers only runs, and joins when it can.
      */
     public Chaos restart(int nodeId) {
         return fault("restart", nodeId, ClusterNode::restart);
@@ -169,9 +179,10 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Fences a running broker, as the controller does when heartbeats are missing. On return the broker leads no partition, has left
-     * the ISRs, and knows that. Its connections stay open, and it answers clients with errors such as NOT_LEADER_OR_FOLLOWER. A
-     * partition without another replica in its ISR has no leader. {@link #healRequests()} or a heal ends the fault.
+     * Fences a running broker, as the controller does when heartbeats are missing. On return the broker leads no
+     * partition, has left the ISRs, and knows that. Its connections stay open, and it answers clients with errors such
+     * as NOT_LEADER_OR_FOLLOWER. A partition without another replica in its ISR has no leader. {@link #healRequests()}
+     * or a heal ends the fault.
      *
      * @throws IllegalStateException if the broker does not run, or is fenced already
      */
@@ -248,29 +259,36 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Silences the connections that clients have open now, as a load balancer does that has lost its state. New connections
-     * work. {@link RequestRule#forgetConnections()} has the details, and can select clients and brokers.
+     * Silences the connections that clients have open now, as a load balancer does that has lost its state. New
+     * connections work. {@link RequestRule#forgetConnections()} has the details, and can select clients and brokers.
      */
     public RequestFault forgetConnections() {
         return requests().forgetConnections();
     }
 
     /**
-     * Silences each connection of a client once it has been idle for a time, as a load balancer with an idle timeout does. New
-     * connections work. A client that closes its idle connections in time never triggers the fault, so a test with only such
-     * clients needs {@link RequestFault#maybe()}. See {@link RequestRule#forgetIdleConnections}.
+     * Silences each connection of a client once it has been idle for a time, as a load balancer with an idle timeout
+     * does. New connections work. A client that closes its idle connections in time never triggers the fault, so a test
+     * with only such clients needs {@link RequestFault#maybe()}. See {@link RequestRule#forgetIdleConnections}.
+     *
+     * <p>An idle Java producer closes only one idle connection per {@code request.timeout.ms}. To test that it closes
+     * all of them in time, choose an idle time that is longer than it needs for that.
      */
     public RequestFault forgetIdleConnections(Duration idle) {
         return requests().forgetIdleConnections(idle);
     }
 
     /**
-     * Lets each new connection to a broker go unanswered, as a firewall does that drops packets: a connect neither succeeds nor
-     * is refused. Open connections work. The fault outlasts a {@link #kill}, which closes them; {@link #vanish} does not.
+     * Lets each new connection to a broker go unanswered, as a firewall does that drops packets: a connect neither
+     * succeeds nor is refused. Open connections work. The fault stays in effect after a {@link #kill}, which closes the
+     * open connections. To keep these open, use {@link #vanish}.
      *
-     * <p>It applies to the broker's listeners for clients. Unless these have a login or TLS, other brokers use them too, and
-     * cannot open new links. The fault is triggered by a connect that is seen waiting; one that gives up within about 100 ms
-     * may be missed.
+     * <p>It applies to the broker's listeners for clients. Unless these have a login or TLS, other brokers use them
+     * too, and cannot open new links. The fault is triggered by a connect that is seen waiting; one that gives up
+     * within about 100 ms may be missed.
+     *
+     * <p>By default, the Java client waits about 10 seconds for each connect
+     * ({@code socket.connection.setup.timeout.ms}).
      *
      * @throws IllegalStateException if the broker is paused, or has this fault already
      * @throws io.tidemark.errors.UnsupportedByBackendException on Windows, and for nodes in containers
@@ -281,11 +299,13 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Lets the host of a broker vanish, as a virtual machine does that is switched off. The broker is dead, but no client is told:
-     * open connections stay open and get no response, and {@linkplain #dropConnects connects go unanswered}. Clients notice it only
-     * by their timeouts. On return the broker is killed, and its partitions have other leaders as after {@link #kill}.
+     * Lets the host of a broker vanish, as a virtual machine does that is switched off. The broker is dead, but no
+     * client is told: open connections stay open and get no response, and {@linkplain #dropConnects connects go
+     * unanswered}. Clients notice it only by their timeouts. On return the broker is killed, and its partitions have
+     * other leaders as after {@link #kill}.
      *
-     * <p>{@link #heal()} and {@link #restart} bring the host back, which ends the old connections. Until then the broker cannot move.
+     * <p>{@link #heal()} and {@link #restart} bring the host back, which ends the old connections. Until then the
+     * broker cannot move.
      *
      * @throws IllegalStateException if the broker does not run, or its connects are dropped already
      * @throws io.tidemark.errors.UnsupportedByBackendException on Windows, and for nodes in containers
@@ -296,9 +316,11 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Restarts two brokers, each at the address of the other, as pods do that get each other's IP addresses. Both are down before
-     * the first one starts. A client that connects to an address that it has learned reaches the wrong broker. The heal and the
-     * trigger are those of {@link #moveBroker}.
+     * Restarts two brokers, each at the address of the other, as pods do that get each other's IP addresses. Both are
+     * down before the first one starts. A client that connects to an address that it has learned reaches the wrong
+     * broker. The fault is healed and triggered in the same way as {@link #moveBroker}.
+     *
+     * <p>The Java client 4.4 detects that it has reached the wrong broker (KIP-1242).
      *
      * @throws IllegalStateException if one of them is paused, drops connects, or advertises the port of a proxy
      */
@@ -308,12 +330,14 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Restarts a broker at another address, as a pod returns with another IP address. A running broker is {@linkplain #stop shut
-     * down} first. It keeps its id and its data, and gets other ports; the old ones refuse connections. On return it is ready as
-     * after {@link #restart}, and {@link Cluster#bootstrapServers()} has the new address.
+     * Restarts a broker at another address, as a pod returns with another IP address. A running broker is
+     * {@linkplain #stop shut down} first. It keeps its id and its data, and gets other ports; the old ones refuse
+     * connections. On return it is ready as after {@link #restart}, and {@link Cluster#bootstrapServers()} has the new
+     * address.
      *
-     * <p>{@link #heal()} restarts the broker at its first address, so that a shared cluster keeps its addresses. If another fault
-     * prevents that restart, the heal of that fault does it. A move counts as triggered if any client has connected to the cluster.
+     * <p>{@link #heal()} restarts the broker at its first address, so that a shared cluster keeps its addresses. If
+     * another fault prevents that restart, the heal of that fault does it. A move counts as triggered if any client has
+     * connected to the cluster.
      *
      * @throws IllegalStateException if the broker is paused, or advertises the port of a proxy
      */
@@ -323,8 +347,12 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Moves all brokers at once, see {@link #moveBroker}: all are down before the first one starts. No address that a client
-     * has learned works any more, except the {@link #bootstrapAddress()}.
+     * Moves all brokers at once, see {@link #moveBroker}: all are down before the first one starts. No address that a
+     * client has learned works any more, except the {@link #bootstrapAddress()}.
+     *
+     * <p>The heal moves all brokers back at once, so a client that must survive it needs that address too. The Java
+     * clients 3.8 and 3.9 return to their bootstrap address only with {@code metadata.recovery.strategy=rebootstrap}
+     * (KIP-899).
      */
     public Chaos moveAllBrokers() {
         List<Integer> ids = brokerIds();
@@ -333,9 +361,11 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Moves all brokers one after the other, see {@link #moveBroker}. Each one moves when every replica is in sync again.
+     * Moves all brokers one after the other, see {@link #moveBroker}. Each one moves when every replica is in sync
+     * again.
      *
-     * @param pause the further time between two moves, in which clients can learn the new address; a move takes only milliseconds
+     * @param pause the further time between two moves, in which clients can learn the new address; a move takes only
+     *     milliseconds
      * @throws IllegalStateException if a node does not run
      */
     public Chaos moveAllBrokersInTurn(Duration pause) {
@@ -345,21 +375,21 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Returns one {@code host:port} for {@code bootstrap.servers} that stands for all brokers, like a Kubernetes service. It passes
-     * each new connection to the next running broker, wherever that has moved. Clients then connect to the addresses that the
-     * brokers advertise.
+     * Returns one {@code host:port} for {@code bootstrap.servers} that stands for all brokers, like a Kubernetes
+     * service. It passes each new connection to the next running broker, wherever that has moved. Clients then connect
+     * to the addresses that the brokers advertise.
      *
-     * <p>The address stays the same until the cluster is closed. The test fails if nothing connects to it between this call and
-     * the heal, unless {@link #maybe()} follows.
+     * <p>The address stays the same until the cluster is closed. The test fails if nothing connects to it between this
+     * call and the heal, unless {@link #maybe()} follows.
      */
     public String bootstrapAddress() {
         return addresses().bootstrapAddress(activeFaults::declared);
     }
 
     /**
-     * Lets the {@link #bootstrapAddress()} lead only to one broker, as a stale DNS record or a load balancer without health checks
-     * does, and returns that address. While the broker is down, each connection is accepted and closed at once. The fault is
-     * triggered by a new connection to the address.
+     * Lets the {@link #bootstrapAddress()} lead only to one broker, as a stale DNS record or a load balancer without
+     * health checks does, and returns that address. While the broker is down, each connection is accepted and closed at
+     * once. The fault is triggered by a new connection to the address.
      *
      * <pre>{@code
      * String address = chaos.kill(1).pinBootstrapAddress(1);
@@ -430,6 +460,13 @@ public final class Chaos implements AutoCloseable {
      * <p>The broker then stays out of the ISR until the heal. For that, the stall hides those fetches from the leader
      * that would bring it back. One fetch is let through if the follower has reached a new offset or has deleted
      * records, so it can return to the ISR once in these cases.
+     *
+     * <p>In production, a follower that keeps fetching without progress may leave and rejoin the ISR again and again.
+     * The high watermark does not advance while the ISR is smaller than {@code min.insync.replicas}, and Kafka takes a
+     * follower back as soon as it fetches at the high watermark. A producer with {@code acks=all} then sees timeouts
+     * instead of NOT_ENOUGH_REPLICAS. Its records are appended all the same, and consumers get them once the follower
+     * has caught up. To test that, use a request fault with a condition in place of this method:
+     * {@code chaos.requests().fromNodes(3).topic("orders").when(() -> true).withholdRecords()}.
      */
     public Chaos stallReplication(int brokerId) {
         return linkFault("stallReplication", String.valueOf(brokerId), links -> links.stallReplication(brokerId));
@@ -467,6 +504,14 @@ public final class Chaos implements AutoCloseable {
      * <pre>{@code
      * chaos.requests().on(ApiKey.PRODUCE).fromClient("orders-app").once().loseAnswer();
      * }</pre>
+     *
+     * <p>A rule that the test's method begins, and never gives a fault or an observer, fails the test at its end. So
+     * does an {@code ExactlyOnce} or a {@code KillTest} that is never run, and an ACL of {@link #access()} that never
+     * gets its resource. A setup method may leave one of these unused, and so may a test with a parameter of a
+     * primitive type, an enum or {@code String}. Nothing is checked on a cluster that the test has started itself.
+     *
+     * <p>The test also fails at its end if the listener of an observer throws, or if an observer selects a topic that
+     * never exists and has seen no request.
      */
     public RequestRule requests() {
         return cluster.requests().whenDeclared(activeFaults::declared);
@@ -487,7 +532,8 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Starts a rule for an outage that outlasts the timeouts of clients: the brokers refuse writes and commits with a retriable error.
+     * Starts a rule for an outage that outlasts the timeouts of clients: the brokers refuse writes and commits with a
+     * retriable error.
      *
      * <pre>{@code
      * chaos.outage().lasting(Duration.ofMinutes(3), () -> shop.pay("order-1"));
@@ -499,14 +545,16 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Marks the fault that was declared last as optional: it does not fail the test if it could not happen or is never triggered.
+     * Marks the fault that was declared last as optional: it does not fail the test if it could not happen or is never
+     * triggered.
      *
-     * <p>Incidents, and faults of requests, of addresses and of services must be triggered. A fault that only sets a condition need not be: a cut
-     * between nodes, stalled replication, held markers, a slow node or link, a vanished host, or a faulty disk. But it must have had
-     * something to act on before its heal. These fail the test:
+     * <p>Incidents, and faults of requests, of addresses and of services must be triggered. Other faults need no
+     * trigger: a cut between nodes, stalled replication, held markers, a slow node or link, a vanished host, or a
+     * faulty disk. But they must have had something to act on before their heal. These fail the test:
      *
      * <ul>
-     *   <li>a stall of a broker that follows none of the selected partitions, or at an offset that the log never reaches;
+     *   <li>a stall of a broker that follows none of the selected partitions, or at an offset that the log never
+     *       reaches;
      *   <li>a cut or a slow link between brokers that have no partition in common;
      *   <li>held markers of a broker that coordinates no transactional id;
      *   <li>a fault of a partition's files on a node that has no replica of it;
@@ -515,7 +563,8 @@ public final class Chaos implements AutoCloseable {
      *   <li>a shuffle that moves no leader, and an expiry of locks when there are none.
      * </ul>
      *
-     * <p>Faults of one kind that are in force together count as one, so a test may stall all replicas, including the leader.
+     * <p>Faults of one kind that are in force together count as one, so a test may stall all replicas, including the
+     * leader.
      *
      * @throws IllegalStateException if no fault was declared
      */
@@ -583,7 +632,8 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Returns the certificates of the brokers. What is changed through the returned object is undone by {@link #heal()}.
+     * Returns the certificates of the brokers. What is changed through the returned object is undone by
+     * {@link #heal()}.
      *
      * <pre>{@code
      * chaos.certificates().expire();
@@ -594,7 +644,8 @@ public final class Chaos implements AutoCloseable {
     }
 
     /**
-     * Returns the OAuth server of the cluster. What is changed through the returned object is undone by {@link #heal()}.
+     * Returns the OAuth server of the cluster. What is changed through the returned object is undone by
+     * {@link #heal()}.
      *
      * <pre>{@code
      * chaos.tokens().refuse();
@@ -682,7 +733,8 @@ public final class Chaos implements AutoCloseable {
      * Heals every fault of this object: heals requests, links and disks, corrects clocks, and resumes or restarts
      * nodes. Then waits until every replica of every partition is in sync, and gives partitions back to their preferred
      * leaders if leaders were changed. Returns at once if there is no fault. Nodes that were removed from the cluster
-     * are ignored. It does not wait for what the faults of others prevent, such as a broker that another {@code Chaos} has killed.
+     * are ignored. It does not wait for what the faults of others prevent, such as a broker that another {@code Chaos}
+     * has killed.
      *
      * <p>It waits up to 10 seconds for the next heartbeats of the brokers, so that none is fenced later for heartbeats
      * that it missed during a fault.
@@ -692,7 +744,8 @@ public final class Chaos implements AutoCloseable {
      * warning in the timeline of the cluster. {@code cluster.awaitHealthy} fails in that case. Changes of leaders and
      * of security need a quorum of controllers, so they are undone by the first heal that finds one.
      *
-     * @throws io.tidemark.errors.ClusterException if the cluster has not recovered after 60 seconds, or an incident has failed
+     * @throws io.tidemark.errors.ClusterException if the cluster has not recovered after 60 seconds, or an incident has
+     *     failed
      */
     public Chaos heal() {
         activeFaults.toHeal().heal();
@@ -717,7 +770,11 @@ public final class Chaos implements AutoCloseable {
      * {@linkplain #heal() Heals} all faults and aborts the transactions that this object has left open, unless the
      * cluster is already closed. Its {@code BackgroundFaults} are closed first.
      *
-     * @throws AssertionError if a declared fault could not happen or was never triggered, and is not marked with {@link #maybe()}
+     * <p>If another {@code Chaos} still has faults on the nodes, the open transactions are aborted by the next
+     * {@code cluster.heal()} instead.
+     *
+     * @throws AssertionError if a declared fault could not happen or was never triggered, and is not marked with
+     *     {@link #maybe()}
      */
     @Override
     public void close() {

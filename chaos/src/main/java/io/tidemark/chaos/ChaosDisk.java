@@ -8,8 +8,8 @@ import java.time.Duration;
 
 /**
  * Injects faults into the disk of a running node. As in Kafka, the first failed write takes the log directory offline,
- * and a broker without another log directory stops. {@link Chaos#heal()} heals the disk, and restarts the broker in both cases.
- * Thread-safe.
+ * and a broker without another log directory stops. {@link Chaos#heal()} heals the disk, and restarts the broker in
+ * both cases. Thread-safe.
  *
  * <pre>{@code
  * chaos.disk(2).full();
@@ -32,6 +32,9 @@ public final class ChaosDisk {
     /**
      * Drops the segments of one partition from the page cache, so that the next fetch reads from the disk. There is
      * nothing to heal. See {@link io.tidemark.ReplicaPageCache#drop}.
+     *
+     * <p>If the test also restarts the broker, call this method after the restart, because a broker in a process of its
+     * own forgets what was dropped.
      */
     public ChaosDisk evict(String topic, int partition) {
         faults.evict(nodeId, topic, partition);
@@ -48,13 +51,29 @@ public final class ChaosDisk {
         return ofReplica("fail writes to ", topic, partition, () -> disk.failWrites(topic, partition));
     }
 
-    /** Makes the writes to one log directory fail. See {@link NodeDisk#failLogDirectory}. */
+    /**
+     * Makes the writes to one log directory fail. See {@link NodeDisk#failLogDirectory}.
+     *
+     * <p>As in Kafka, only a restart brings the directory back, so {@link Chaos#heal()} restarts the broker. The
+     * metadata log is in a separate directory.
+     *
+     * <p>To only keep new replicas out of a directory, name it in {@code cordoned.log.dirs}. A broker whose directories
+     * are all cordoned gets no new replicas. To cordon a directory of a running broker, call
+     * {@code Admin.incrementalAlterConfigs} with a path from {@code ClusterNode.logDirectories()}, or with an asterisk
+     * for all of them.
+     */
     public ChaosDisk failLogDirectory(int position) {
         return waiting(
                 "fail writes to log directory " + position + " of the disk", () -> disk.failLogDirectory(position));
     }
 
-    /** Makes every read of a file fail, except those of a broker's metadata log. */
+    /**
+     * Makes every read of a file fail, except those of a broker's metadata log.
+     *
+     * <p>A fetch then gets the error UNKNOWN_SERVER_ERROR. If the broker has already begun to send the response, it
+     * closes the connection instead. If a coordinator cannot read its partition, the log directory goes offline, unlike
+     * in Kafka.
+     */
     public ChaosDisk failReads() {
         return waiting("fail reads of the disk", disk::failReads);
     }
@@ -93,6 +112,10 @@ public final class ChaosDisk {
      *
      * <p>As in Kafka, a leader that is replaced first finishes the appends that have already arrived. Until then, later
      * writes and all fetches of that partition wait on this broker.
+     *
+     * <p>A write with {@code acks=1} among these appends is acknowledged and then lost. One with {@code acks=all} gets
+     * NOT_LEADER_OR_FOLLOWER, and the producer sends it again. The metric {@code LocalTimeMs} shows slow appends and
+     * slow reads.
      */
     public ChaosDisk slow(Duration by) {
         return waiting("slow the disk by " + Deadline.capped(by).toMillis() + " ms", () -> disk.slow(by));
@@ -111,7 +134,12 @@ public final class ChaosDisk {
         return waiting("slow reads by " + Deadline.capped(by).toMillis() + " ms on the disk", () -> disk.slowReads(by));
     }
 
-    /** Delays the reads with which a new coordinator loads its log. See {@link NodeDisk#slowLoading}. */
+    /**
+     * Delays the reads with which a new coordinator loads its log. See {@link NodeDisk#slowLoading}.
+     *
+     * <p>Clients get COORDINATOR_LOAD_IN_PROGRESS meanwhile. To see that, kill the old coordinator, because
+     * {@link ChaosGroup#moveCoordinator()} waits until the new one is ready.
+     */
     public ChaosDisk slowLoading(Duration by) {
         return waiting(
                 "slow loading by " + Deadline.capped(by).toMillis() + " ms on the disk", () -> disk.slowLoading(by));
@@ -135,6 +163,8 @@ public final class ChaosDisk {
     /**
      * Flips one bit in the record batch that contains an offset, in the log of this node's replica. Nothing fails at
      * that moment; consumers find a wrong checksum when they fetch the batch. {@link #heal()} restores the bit.
+     *
+     * <p>As in Kafka, compaction ignores the checksum. If it cannot parse a record, it stops compacting that log.
      *
      * @throws IllegalArgumentException if the replica has no such offset
      */

@@ -8,18 +8,21 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Aims an incident at a request of a client. The first methods select the requests; without them, those of all clients count. The
- * last call chooses the incident and returns at once. The incident happens once, at the next such request at which all nodes run and no
- * link is cut. It ends by itself with all brokers back. Immutable.
+ * Aims an incident at a request of a client. Methods such as {@link #topic} select the requests; without them, the
+ * requests of all clients count. The last call chooses the incident and returns at once. The incident happens once, at
+ * the next such request at which all nodes run and no link is cut. It ends by itself with all brokers back. Immutable.
  *
  * <p>A correct application survives each incident on three brokers with {@code min.insync.replicas=2}.
- * {@link io.tidemark.settings.Incident} has their details. One that never hits fails the test, unless {@code maybe()} follows.
+ * {@link io.tidemark.settings.Incident} has their details. One that never hits fails the test, unless {@code maybe()}
+ * follows.
  *
  * <pre>{@code
  * ChaosIncident crash = chaos.incidents().topic("payments").unreplicatedWrite();
  * shop.pay("order-1");
  * crash.awaitOver(Duration.ofSeconds(30));
  * }</pre>
+ *
+ * <p>{@link Chaos#heal()} cancels an incident that has not begun, and waits for one that has.
  */
 @ApiStatus.Experimental
 public final class IncidentRule {
@@ -55,12 +58,18 @@ public final class IncidentRule {
         return with(Limit.TOPIC, topic);
     }
 
-    /** Selects the commits of a group's offsets, also those in a transaction. For a restart, a fetch with records counts too. */
+    /**
+     * Selects the commits of a group's offsets, also those in a transaction. For a restart, a fetch with records counts
+     * too.
+     */
     public IncidentRule group(String groupId) {
         return with(Limit.GROUP, groupId);
     }
 
-    /** Selects the writes of a transactional id and the commits of its transactions. Together with a group, it selects those of offsets. */
+    /**
+     * Selects the writes of a transactional id and the commits of its transactions. Together with a group, it selects
+     * those of offsets.
+     */
     public IncidentRule transactionalId(String transactionalId) {
         return with(Limit.TRANSACTIONAL_ID, transactionalId);
     }
@@ -70,32 +79,51 @@ public final class IncidentRule {
         return with(Limit.CLIENT, clientId);
     }
 
-    /** Kills the leader after it has appended a write, before its followers have it. A write with {@code acks=1} is lost. */
+    /**
+     * Kills the leader after it has appended a write, before its followers have it. A write with {@code acks=1} is
+     * lost.
+     */
     public ChaosIncident unreplicatedWrite() {
         return atWrite(Strike.UNREPLICATED, "unreplicatedWrite");
     }
 
-    /** Kills the leader after a write is committed, before it responds. A write with {@code acks=0} does not trigger this. */
+    /**
+     * Kills the leader after a write is committed, before it responds. A write with {@code acks=0} does not trigger
+     * this.
+     */
     public ChaosIncident unansweredWrite() {
         return atWrite(Strike.UNANSWERED, "unansweredWrite");
     }
 
-    /** Moves the leader while writes are in flight. It hits only if the producer sends a second batch to the partition meanwhile. */
+    /**
+     * Moves the leader while writes are in flight. This happens only if the producer sends a second batch to the
+     * partition within 250 ms, and not with {@code acks=0}.
+     */
     public ChaosIncident reorderedWrites() {
         return atWrite(Strike.REORDERED, "reorderedWrites");
     }
 
-    /** Refuses writes for a moment, as while the ISR is below its minimum. Only a write with {@code acks=all} triggers this. */
+    /**
+     * Refuses writes with NOT_ENOUGH_REPLICAS for half a second, as a leader does while the ISR is below its minimum.
+     * Only a write with {@code acks=all} triggers this.
+     */
     public ChaosIncident refusedWrites() {
         return atWrite(Strike.REFUSED, "refusedWrites");
     }
 
-    /** Kills the coordinator in a commit of offsets or of a transaction, before the commit takes effect. */
+    /**
+     * Kills the coordinator in a commit of offsets or of a transaction, before the commit takes effect.
+     *
+     * <p>A commit of offsets triggers this only if they have advanced. The same holds for {@link #killAfterCommit()}.
+     */
     public ChaosIncident killBeforeCommit() {
         return arm(Strike.BEFORE_COMMIT, "killBeforeCommit");
     }
 
-    /** Kills the coordinator in a commit of offsets or of a transaction, after the commit has taken effect and before the response. */
+    /**
+     * Kills the coordinator in a commit of offsets or of a transaction, after the commit has taken effect and before
+     * the response.
+     */
     public ChaosIncident killAfterCommit() {
         return arm(Strike.AFTER_COMMIT, "killAfterCommit");
     }

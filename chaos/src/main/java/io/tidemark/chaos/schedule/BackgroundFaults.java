@@ -14,30 +14,30 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Faults that a thread plays while a test or a class runs. They end with their {@link Chaos}, or with {@link #close()}. The
- * evidence of a failed test has the schedule that repeats them. Thread-safe.
+ * Faults that a thread plays while a test or a class runs. They end with their {@link Chaos}, or with {@link #close()}.
+ * The evidence of a failed test has the schedule that repeats them. Thread-safe.
  *
  * <pre>{@code
  * BackgroundFaults.random(chaos);
  * // the test continues, while one broker after the other fails and comes back
  * }</pre>
  *
- * <p>A test that ends before a fault of its schedule fails, unless that step has {@code maybe}, as random ones do. If a step or a
- * condition throws, the faults are healed at once, and {@link #count()} and {@link #close()} throw. While the test
- * calls {@code cluster.heal()} or {@code cluster.reset()}, the schedule waits. It then continues, and leaves out the
- * restart of a node that is running already.
+ * <p>A test that ends before a fault of its schedule fails, unless that entry has {@code maybe}, as random ones do. If
+ * an entry or a condition throws, the faults are healed at once, and {@link #count()} and {@link #close()} throw. While
+ * the test calls {@code cluster.heal()} or {@code cluster.reset()}, the schedule waits. It then continues, and leaves
+ * out the restart of a node that is running already.
  *
- * <p>A call that changes the cluster, such as {@code createTopic}, sends its request again if a fault has lost the response. These cases
- * differ:
+ * <p>A call that changes the cluster, such as {@code createTopic}, sends its request again if a fault has lost the
+ * response. These cases differ:
  *
  * <ul>
  *   <li>Somebody else has created the topic first. The call fails with {@code TOPIC_ALREADY_EXISTS}.
  *   <li>A client creates the topic during the call, with the same replicas and configs. Both may succeed.
- *   <li>The cluster was already running, and its controller changes during {@code createTopic}. The call may be refused, because an
- *       equal topic could belong to somebody else.
+ *   <li>The cluster was already running, and its controller changes during {@code createTopic}. The call may be
+ *       refused, because an equal topic could belong to somebody else.
  *   <li>The node that has the request is paused or cut off. The call waits for it, up to the start timeout.
- *   <li>The only node that could take the request is down. If the calling thread has killed that node, the call fails at once. Otherwise
- *       it waits 5 seconds for a restart, or the start timeout if the node died during the request.
+ *   <li>The only node that could take the request is down. If the calling thread has killed that node, the call fails
+ *       at once. Otherwise it waits 5 seconds for a restart, or the start timeout if the node died during the request.
  *   <li>The fault kills a node that the call needs, such as the broker named in {@code elect}. The call may fail.
  * </ul>
  */
@@ -50,27 +50,29 @@ public final class BackgroundFaults implements AutoCloseable {
         this.player = player;
     }
 
-    /** Starts a schedule in which no step waits for a condition. See {@link #play(Chaos, Schedule, Map)}. */
+    /** Starts a schedule in which no entry waits for a condition. See {@link #play(Chaos, Schedule, Map)}. */
     public static BackgroundFaults play(Chaos chaos, Schedule schedule) {
         return play(chaos, schedule, Map.of());
     }
 
     /**
-     * Starts a schedule. On return its steps at 0 ms are in force. The time that steps take does not count, so the pauses
-     * between them are the same on a slow machine.
+     * Starts a schedule. On return its entries at 0 ms are in force. The time that entries take does not count, so the
+     * pauses between them are the same on a slow machine.
      *
-     * <p>If every fault has a time and {@code maybe}, as in a random schedule, the first step is played at once, and the others follow
-     * after their pauses. To keep the time before the first fault, begin with {@code at 0 ms heal}.
+     * <p>If every fault has a time and {@code maybe}, as in a random schedule, the first entry is played at once, and
+     * the others follow after their pauses. To keep the time before the first fault, begin with {@code at 0 ms heal}.
      *
      * @param conditions the conditions by name; another thread polls them, so they must not block
-     * @throws IllegalArgumentException if a step names an unknown condition, node or zone
-     * @throws ClusterException if a step at 0 ms fails
+     * @throws IllegalArgumentException if an entry names an unknown condition, node or zone
+     * @throws ClusterException if an entry at 0 ms fails
      */
     public static BackgroundFaults play(Chaos chaos, Schedule schedule, Map<String, BooleanSupplier> conditions) {
         return start(chaos, schedule, conditions, Optional.empty());
     }
 
-    /** Starts the default random faults like {@link #random(Chaos, long, FaultType...)}, with the seed of the cluster. */
+    /**
+     * Starts the default random faults like {@link #random(Chaos, long, FaultType...)}, with the seed of the cluster.
+     */
     public static BackgroundFaults random(Chaos chaos) {
         return random(chaos, new FaultType[0]);
     }
@@ -86,13 +88,15 @@ public final class BackgroundFaults implements AutoCloseable {
     }
 
     /**
-     * Starts random faults, for up to an hour. On return the first one is in force. A fault is left out while the test itself has a
-     * node down. The faults may name the brokers, the racks and the topics that the cluster has now. For those that name a group or
-     * a transactional id, or for another pace, {@linkplain #play(Chaos, Schedule) play} a {@link Schedule#random}.
+     * Starts random faults, for up to an hour. On return the first one is in force. A fault is left out while the test
+     * itself has a node down. The faults may name the brokers, the racks and the topics that the cluster has now. For
+     * those that name a group or a transactional id, or for another pace, {@linkplain #play(Chaos, Schedule) play} a
+     * {@link Schedule#random}.
      *
-     * @param chosen the faults to choose from; by default those of {@link RandomSchedule#with}, and from the second fault on also
-     *     the {@linkplain io.tidemark.chaos.IncidentRule incidents}, which any client may trigger
-     * @throws IllegalArgumentException if the cluster has fewer than three brokers, or if {@link RandomSchedule#build} refuses a fault
+     * @param chosen the faults to choose from; by default those of {@link RandomSchedule#with}, and from the second
+     *     fault on also the {@linkplain io.tidemark.chaos.IncidentRule incidents}, which any client may trigger
+     * @throws IllegalArgumentException if the cluster has fewer than three brokers, or if {@link RandomSchedule#build}
+     *     refuses a fault
      */
     public static BackgroundFaults random(Chaos chaos, long seed, FaultType... chosen) {
         Schedule schedule = RandomFaults.of(ChaosLifetime.of(chaos).cluster(), seed, List.of(chosen));
@@ -102,7 +106,10 @@ public final class BackgroundFaults implements AutoCloseable {
         return start(chaos, schedule, Map.of(), Optional.of(call));
     }
 
-    /** Moves the first step to 0 ms if every fault is optional and has a time, because a short test would meet none of them. */
+    /**
+     * Moves the first entry to 0 ms if every fault is optional and has a time, because a short test would meet none of
+     * them.
+     */
     private static Schedule begunAtOnce(Schedule schedule) {
         List<Step> steps = schedule.steps();
         if (steps.stream()
@@ -132,9 +139,10 @@ public final class BackgroundFaults implements AutoCloseable {
     }
 
     /**
-     * Returns the number of faults so far, without heals, impossible steps, and faults that have waited for a request in vain.
+     * Returns the number of faults so far, without heals, impossible entries, and faults that have waited for a request
+     * in vain.
      *
-     * @throws ClusterException if a step has failed
+     * @throws ClusterException if an entry has failed
      */
     public long count() {
         player.requireNoFailure();
@@ -144,11 +152,12 @@ public final class BackgroundFaults implements AutoCloseable {
     /**
      * Returns how many of the faults so far have hit the traffic of a client, also of one that belongs to the test.
      *
-     * <p>A fault that waits for a request has hit if one came. Another fault has hit if a client wrote to a partition of which the fault
-     * had disturbed a replica, or got records of a partition whose leader it had disturbed. That counts from the fault until the end of
-     * the next step that heals or restarts. A fault that disturbs no replica, such as a wrong clock, never counts.
+     * <p>A fault that waits for a request has hit if one came. Another fault has hit if a client wrote to a partition
+     * of which the fault had disturbed a replica, or got records of a partition whose leader it had disturbed. That
+     * counts from the fault until the end of the next entry that heals or restarts. A fault that disturbs no replica,
+     * such as a wrong clock, never counts.
      *
-     * @throws ClusterException if a step has failed
+     * @throws ClusterException if an entry has failed
      * @throws io.tidemark.errors.UnsupportedByBackendException if the fixture does not see the requests of clients
      */
     public long hitCount() {
@@ -162,9 +171,9 @@ public final class BackgroundFaults implements AutoCloseable {
     }
 
     /**
-     * Ends the thread after its present step, and heals its faults. Calling it again has no effect.
+     * Ends the thread after its present entry, and heals its faults. Calling it again has no effect.
      *
-     * @throws ClusterException if a step has failed, or the cluster does not recover
+     * @throws ClusterException if an entry has failed, or the cluster does not recover
      * @throws AssertionError if no fault was played, or if the time, the condition or the trigger of a fault without
      *     {@code maybe} never came
      */

@@ -30,14 +30,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Plays one schedule in a thread of its own. As a service, it ends with its cluster and is in the evidence. Thread-safe. */
+/**
+ * Plays one schedule in a thread of its own. It is a service of the cluster, so it ends with the cluster and appears in
+ * the evidence. Thread-safe.
+ */
 final class BackgroundPlayer implements FaultPlayer {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundPlayer.class);
     private static final Duration LOOK = Duration.ofMillis(2);
 
     private final Cluster cluster;
 
-    /** Not that of the test, so that neither heals the faults of the other. */
+    /** A {@code Chaos} of the player's own, so that the player and the test do not heal each other's faults. */
     private final Chaos chaos;
 
     private final Schedule schedule;
@@ -54,7 +57,7 @@ final class BackgroundPlayer implements FaultPlayer {
     private volatile @Nullable Throwable failure;
     private volatile @Nullable AssertionError untriggered;
 
-    /** Only the thread uses it. It moves on by the time that steps take. */
+    /** Only the player's thread uses this time. It is moved forward by the time that playing an entry takes. */
     private long startNanos;
 
     /** @param randomCall the call that draws the same faults; empty if the test has given the schedule */
@@ -69,7 +72,7 @@ final class BackgroundPlayer implements FaultPlayer {
         schedule.steps().forEach(step -> (step.condition().isEmpty() ? timed : waiting).add(step));
     }
 
-    /** Starts the thread, and waits for the steps at 0 ms. Returns false if one has failed. */
+    /** Starts the thread, and waits for the entries at 0 ms. Returns false if one has failed. */
     boolean start() {
         thread.setDaemon(true);
         thread.start();
@@ -115,7 +118,7 @@ final class BackgroundPlayer implements FaultPlayer {
                 }
             });
         } catch (RuntimeException e) {
-            throw new ClusterException("Step [" + step + "] failed: " + e.getMessage(), e);
+            throw new ClusterException("Entry [" + step + "] failed: " + e.getMessage(), e);
         }
         startNanos += SystemTime.nanos() - beforeNanos;
         return isInTime.get();
@@ -144,7 +147,7 @@ final class BackgroundPlayer implements FaultPlayer {
     }
 
     private void fail(Throwable cause) {
-        // A step cannot finish on a cluster that is being closed.
+        // An entry cannot finish on a cluster that is being closed.
         if (!cluster.isClosed()) {
             LOG.error("The faults in the background have ended early", cause);
             cluster.warn(name(), "have failed, which is no mistake of the application: " + cause);
@@ -153,7 +156,7 @@ final class BackgroundPlayer implements FaultPlayer {
     }
 
     long faultCount() {
-        // A state, such as a stall, is in force also if nothing has met it.
+        // A fault that needs no trigger, such as a stalled follower, counts even if it has affected nothing.
         return done.stream()
                 .filter(played -> played.step().faultType().isFault()
                         && played.impossible().isEmpty())
@@ -207,9 +210,9 @@ final class BackgroundPlayer implements FaultPlayer {
                 .toList();
         if (faultCount() == 0 || !missed.isEmpty()) {
             throw new AssertionError("The test ended before "
-                    + (faultCount() == 0 ? "any fault" : "the step [" + missed.getFirst() + "]")
+                    + (faultCount() == 0 ? "any fault" : "the entry [" + missed.getFirst() + "]")
                     + " was played in the background, so it has not shown what it claims to show. Begin the schedule at 0 ms,"
-                    + " or continue until BackgroundFaults.count() is high enough. A later step that may not come needs maybe.\n"
+                    + " or continue until BackgroundFaults.count() is high enough. A later entry that may not come needs maybe.\n"
                     + new ScheduleResult(List.copyOf(done))
                     + "The schedule:\n" + toRepeat());
         }
@@ -235,7 +238,10 @@ final class BackgroundPlayer implements FaultPlayer {
                 + toRepeat().toString().indent(2).stripTrailing();
     }
 
-    /** Does not interrupt the thread, since a step that stops halfway may leave a node that cannot be healed. */
+    /**
+     * Stops the player without interrupting its thread, because an entry that stops halfway may leave a node that
+     * cannot be healed.
+     */
     @Override
     public void close() {
         isStopped = true;

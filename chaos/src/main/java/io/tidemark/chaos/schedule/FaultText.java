@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * One fault as a line of text: a step of a schedule without its time, a rule for requests as {@link RuleText} reads it, or a
- * {@link TransactionText}. Immutable.
+ * One fault as a line of text: an entry of a schedule without its time, a rule for requests as {@link RuleText} reads
+ * it, or a {@link TransactionText}. Immutable.
  *
  * <pre>{@code
  * FaultText.parse("maybe loseAnswer PRODUCE 1 client=shop").inject(cluster, chaos);
@@ -51,7 +51,7 @@ public record FaultText(boolean isMaybe, List<String> words) {
     }
 
     /**
-     * Injects the fault. Unlike a step of a schedule, an optional fault that is impossible throws too.
+     * Injects the fault. Unlike an entry of a schedule, an optional fault that is impossible throws too.
      *
      * @throws IllegalArgumentException if the words are no fault of this cluster; nothing has changed then
      * @throws IllegalStateException if the cluster is in the wrong state for it

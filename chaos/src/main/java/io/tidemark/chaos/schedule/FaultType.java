@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The actions that a step of a schedule can have. Most are the methods of {@link Chaos} with the same name. In the text
- * of a schedule, an action is followed by its arguments. Those from {@link #UNREPLICATED_WRITE} to
+ * The actions that an entry of a schedule can have. Most are the methods of {@link Chaos} with the same name. In the
+ * text of a schedule, an action is followed by its arguments. Those from {@link #UNREPLICATED_WRITE} to
  * {@link #RESTART_AT_REQUEST} are the incidents of {@link IncidentRule}, which wait for a request.
  *
  * <pre>{@code
@@ -355,7 +355,10 @@ public enum FaultType {
             context -> context.chaos().certificates().expireOn(context.number(0)),
             ArgumentType.NODE),
 
-    /** Kills the brokers and the controllers of a rack at one moment. It counts as one disabled broker, as it takes one replica. */
+    /**
+     * Kills the brokers and the controllers of a rack at one moment. It counts as one disabled broker, as it takes one
+     * replica.
+     */
     LOSE_ZONE(FaultSeverity.BROKER, false, context -> context.chaos().loseZone(context.argument(0)), ArgumentType.RACK),
     /** Restarts all brokers one after the other, and leaves each down for a time. */
     ROLLING_RESTART(
@@ -415,7 +418,10 @@ public enum FaultType {
         action.accept(context);
     }
 
-    /** Returns the name of the action in a schedule's text: that of its constant in camel case, for example {@code losePower}. */
+    /**
+     * Returns the name of the action in a schedule's text: that of its constant in camel case, for example
+     * {@code losePower}.
+     */
     public String text() {
         return text;
     }

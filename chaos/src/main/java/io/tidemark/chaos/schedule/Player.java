@@ -67,13 +67,13 @@ record Player(
                 waiting.removeIf(Step::isMaybe);
                 if (!waiting.isEmpty()) {
                     throw new AssertionError(
-                            "The conditions of some steps never held: " + waiting + ". The schedule:\n" + schedule);
+                            "The conditions of some entries never held: " + waiting + ". The schedule:\n" + schedule);
                 }
             }
             return timed.isEmpty() && waiting.isEmpty();
         };
         try {
-            Wait.withoutLimit("the next step").every(Duration.ofMillis(LOOK_MS)).untilInterruptibly(playDueSteps);
+            Wait.withoutLimit("the next entry").every(Duration.ofMillis(LOOK_MS)).untilInterruptibly(playDueSteps);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted in the middle of a schedule", e);
@@ -97,13 +97,13 @@ record Player(
             return play(step, cluster, chaos, sinceMs);
         } catch (RuntimeException e) {
             throw new AssertionError(
-                    "Step [" + step + "] failed " + sinceMs + " ms after the start: " + e.getMessage()
+                    "Entry [" + step + "] failed " + sinceMs + " ms after the start: " + e.getMessage()
                             + "\nThe schedule:\n" + schedule,
                     e);
         }
     }
 
-    /** Plays one step, and throws its exception unless it is optional. */
+    /** Plays one entry, and throws its exception unless it is optional. */
     static PlayedStep play(Step step, Cluster cluster, Chaos chaos, long sinceMs) {
         int before = chaos.declared().size();
         String impossible = "";
@@ -123,7 +123,10 @@ record Player(
         return new PlayedStep(sinceMs, step, impossible, faults);
     }
 
-    /** Returns false if a fault that needs only a node in the right state, such as a kill, has failed for another reason. */
+    /**
+     * Returns false if a fault that needs only a node in the right state, such as a kill, has failed for another
+     * reason.
+     */
     private static boolean isRefusal(FaultType type, RuntimeException e) {
         return type.mayMiss()
                 || !type.isFault()

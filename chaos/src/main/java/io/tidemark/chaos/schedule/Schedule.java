@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * schedule.play(cluster, chaos, Map.of("half-is-out", () -> count.get() > 50), Duration.ofSeconds(30));
  * }</pre>
  *
- * @param steps sorted by time, followed by the steps that wait for a condition
+ * @param steps the entries, sorted by time, followed by those that wait for a condition
  */
 @ApiStatus.Stable
 public record Schedule(List<Step> steps) {
@@ -34,11 +34,12 @@ public record Schedule(List<Step> steps) {
     }
 
     /**
-     * One step of a schedule.
+     * One entry of a schedule.
      *
-     * @param atMs the time in milliseconds from the start; -1 for a step that waits for a condition
-     * @param condition the name of the condition that triggers the step; empty for a step with a time
-     * @param isMaybe true if the step is optional: it may be impossible or never come, and its fault may never be triggered
+     * @param atMs the time in milliseconds from the start; -1 for an entry that waits for a condition
+     * @param condition the name of the condition that triggers the entry; empty for an entry with a time
+     * @param isMaybe true if the entry is optional: it may be impossible or never come, and its fault may never be
+     *     triggered
      * @param faultType the action
      * @param arguments the arguments of the action, as in the text: for example a node's id or a duration
      */
@@ -64,7 +65,7 @@ public record Schedule(List<Step> steps) {
             return List.copyOf(nodes);
         }
 
-        /** Returns the step as a line of text, for example {@code at 200 ms kill 2}. */
+        /** Returns the entry as a line of text, for example {@code at 200 ms kill 2}. */
         @Override
         public String toString() {
             return (condition.isEmpty() ? "at " + atMs + " ms" : "when " + condition)
@@ -74,7 +75,7 @@ public record Schedule(List<Step> steps) {
         }
     }
 
-    /** Starts a schedule whose steps are given one by one. */
+    /** Starts a schedule whose entries are given one by one. */
     public static Script script() {
         return new Script();
     }
@@ -89,15 +90,25 @@ public record Schedule(List<Step> steps) {
     }
 
     /**
-     * Parses a text with one step per line. Empty lines and lines that begin with # are ignored.
+     * Parses a text with one entry per line. Empty lines and lines that begin with # are ignored.
      *
-     * @throws IllegalArgumentException if a line is not a valid step; the message contains the line
+     * <p>An entry has a time or a condition, then {@code maybe} if it is optional, and then a {@link FaultType} with
+     * its arguments. Examples are {@code at 200 ms kill 2} and {@code when half-is-out maybe cut 1 2}. Other actions
+     * look like {@code addBroker 4}, {@code split 1/2/3,1001}, {@code loseZone a}, {@code rollingRestart 500ms} and
+     * {@code loseAnswer PRODUCE 3}.
+     *
+     * <p>To limit a request fault, add {@code client=}, {@code broker=}, {@code topic=}, {@code group=} or
+     * {@code transactionalId=}. An incident and an outage take the same limits except {@code broker=}, as in
+     * {@code unreplicatedWrite topic=orders}. An incident at a write takes no {@code group=} either. An incident waits
+     * for its request until the next {@code heal}, or the end of the schedule.
+     *
+     * @throws IllegalArgumentException if a line is not a valid entry; the message contains the line
      */
     public static Schedule parse(String text) {
         return ScheduleText.parse(text);
     }
 
-    /** Sorts the steps by time; steps with the same time keep their order. */
+    /** Sorts the entries by time; entries with the same time keep their order. */
     static Schedule of(List<Step> steps) {
         List<Step> sorted = new ArrayList<>(steps);
         sorted.sort(Comparator.comparingLong(step -> step.atMs() < 0 ? Long.MAX_VALUE : step.atMs()));
@@ -105,7 +116,7 @@ public record Schedule(List<Step> steps) {
     }
 
     /**
-     * Returns the steps that ask more of a cluster than it must survive, one line each, with the reason. The standard
+     * Returns the entries that ask more of a cluster than it must survive, one line each, with the reason. The standard
      * is a cluster of three brokers whose topics have {@code min.insync.replicas=2}, with clients that retry. The list
      * is empty for every schedule that was generated without {@link RandomSchedule#maxDisabledBrokers} and
      * {@link RandomSchedule#allowDataLoss}.
@@ -114,30 +125,30 @@ public record Schedule(List<Step> steps) {
         return SurvivableFaults.excessesOf(this);
     }
 
-    /** Plays a schedule in which no step waits for a condition. See {@link #play(Cluster, Chaos, Map, Duration)}. */
+    /** Plays a schedule in which no entry waits for a condition. See {@link #play(Cluster, Chaos, Map, Duration)}. */
     public ScheduleResult play(Cluster cluster, Chaos chaos, Duration convergence) {
         return play(cluster, chaos, Map.of(), convergence);
     }
 
     /**
-     * Plays all steps in the caller's thread, then heals all faults and checks that the cluster recovers. Conditions
-     * are polled while timed steps are left, and for the time of {@code convergence} after the last one. A
-     * {@code maybe} step that is impossible at the moment is skipped.
+     * Plays all entries in the caller's thread, then heals all faults and checks that the cluster recovers. Conditions
+     * are polled while timed entries are left, and for the time of {@code convergence} after the last one. A
+     * {@code maybe} entry that is impossible at the moment is skipped.
      *
      * @param conditions the conditions by name
      * @param convergence the longest time that the heal may take until every replica of every partition is in sync
-     * @return the steps that were played, with how often each fault was triggered
-     * @throws IllegalArgumentException if a step names an unknown condition or zone, or a node that neither exists nor is added
-     *     by a step
-     * @throws AssertionError if the condition of a step without {@code maybe} never becomes true, a step fails, or the cluster does not recover in time;
-     *     the message contains the schedule
+     * @return the entries that were played, with how often each fault was triggered
+     * @throws IllegalArgumentException if an entry names an unknown condition or zone, or a node that neither exists
+     *     nor is added by an entry
+     * @throws AssertionError if the condition of an entry without {@code maybe} never becomes true, an entry fails, or
+     *     the cluster does not recover in time; the message contains the schedule
      */
     public ScheduleResult play(
             Cluster cluster, Chaos chaos, Map<String, BooleanSupplier> conditions, Duration convergence) {
         return new Player(this, cluster, chaos, Map.copyOf(conditions), convergence).play();
     }
 
-    /** Returns a text that {@link #parse} accepts, with one step per line. */
+    /** Returns a text that {@link #parse} accepts, with one entry per line. */
     @Override
     public String toString() {
         return steps.stream().map(step -> step + "\n").collect(Collectors.joining());

@@ -9,14 +9,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The result of playing a schedule: the steps that were played, and how often each fault was triggered.
+ * The result of playing a schedule: the entries that were played, and how often each fault was triggered.
  *
  * <pre>{@code
  * ScheduleResult played = schedule.play(cluster, chaos, Duration.ofSeconds(30));
  * assertThat(played.triggerCounts()).containsKey(FaultType.LOSE_ANSWER);
  * }</pre>
  *
- * @param done the steps in the order in which they were played
+ * @param done the entries in the order in which they were played
  */
 @ApiStatus.Stable
 public record ScheduleResult(List<PlayedStep> done) {
@@ -25,12 +25,12 @@ public record ScheduleResult(List<PlayedStep> done) {
     }
 
     /**
-     * A step that was played.
+     * An entry that was played.
      *
      * @param sinceStartMs the time in milliseconds from the start of the schedule
-     * @param step the step
-     * @param impossible the reason why a {@code maybe} step was skipped; empty if it was played
-     * @param faults the faults that the step declared; empty if the step had its effect at once
+     * @param step the entry
+     * @param impossible the reason why a {@code maybe} entry was skipped; empty if it was played
+     * @param faults the faults that the entry declared; empty if the entry had its effect at once
      */
     public record PlayedStep(long sinceStartMs, Step step, String impossible, List<DeclaredFault> faults) {
         public PlayedStep {
@@ -38,7 +38,8 @@ public record ScheduleResult(List<PlayedStep> done) {
         }
 
         /**
-         * Returns how often the step's faults were triggered; 1 for a step that had its effect at once, 0 if skipped.
+         * Returns how often the entry's faults were triggered; 1 for an entry that had its effect at once, 0 if
+         * skipped.
          */
         public long triggerCount() {
             if (!impossible.isEmpty()) {
@@ -69,7 +70,7 @@ public record ScheduleResult(List<PlayedStep> done) {
         return counts;
     }
 
-    /** Returns one line per step. */
+    /** Returns one line per entry. */
     @Override
     public String toString() {
         return done.stream().map(one -> one + "\n").collect(Collectors.joining());

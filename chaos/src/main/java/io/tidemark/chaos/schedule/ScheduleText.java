@@ -36,7 +36,7 @@ final class ScheduleText {
             return step(line.replace(NO_BREAK_SPACE, ' '), number);
         }
         if (!step.matches()) {
-            throw new IllegalArgumentException("Line " + number + " is not a step of a schedule: [" + line
+            throw new IllegalArgumentException("Line " + number + " is not an entry of a schedule: [" + line
                     + "]; expected for example [at 200 ms kill 2] or [when half-is-out maybe cut 1 2]");
         }
         List<String> arguments = step.group(5).isEmpty()

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Builds a schedule step by step: first the time or the condition, then the action. Not thread-safe.
+ * Builds a schedule one entry at a time: first the time or the condition, then the action. Not thread-safe.
  *
  * <pre>{@code
  * Schedule.script().at(Duration.ofMillis(100)).kill(1).at(Duration.ofMillis(800)).heal().build();
@@ -27,18 +27,18 @@ public final class Script {
 
     Script() {}
 
-    /** Adds a step at this time after the start. */
+    /** Adds an entry at this time after the start. */
     public Moment at(Duration time) {
         return new Moment(List.of(millis(time)), "");
     }
 
-    /** Adds a repeated step. The first time is one interval after the start; {@link Repeating#until} sets the end. */
+    /** Adds a repeated entry. The first time is one interval after the start; {@link Repeating#until} sets the end. */
     public Repeating every(Duration interval) {
         return new Repeating(millis(interval));
     }
 
     /**
-     * Adds a step that is played once, when a condition becomes true. {@link Schedule#play} gets the conditions.
+     * Adds an entry that is played once, when a condition becomes true. {@link Schedule#play} gets the conditions.
      *
      * @param condition the name of the condition: letters, digits, - and _
      */
@@ -50,28 +50,28 @@ public final class Script {
         return new Moment(List.of(-1L), condition);
     }
 
-    /** Returns the schedule with the steps so far. */
+    /** Returns the schedule with the entries so far. */
     public Schedule build() {
         return Schedule.of(steps);
     }
 
     private static long millis(Duration time) {
         if (time.isNegative()) {
-            throw new IllegalArgumentException("Invalid time [" + time + "]: a step cannot be before the start");
+            throw new IllegalArgumentException("Invalid time [" + time + "]: an entry cannot be before the start");
         }
         return Deadline.capped(time).toMillis();
     }
 
-    /** Refuses repetitions whose steps would fill the heap. */
+    /** Refuses repetitions whose entries would fill the heap. */
     static void requireFewRepetitions(long intervalMs, long endMs) {
         if (endMs / intervalMs > MAX_REPETITIONS) {
             throw new IllegalArgumentException(
-                    "A step every [" + intervalMs + "] ms until [" + endMs + "] ms is repeated more than "
+                    "An entry every [" + intervalMs + "] ms until [" + endMs + "] ms is repeated more than "
                             + MAX_REPETITIONS + " times: use a longer interval or an earlier end");
         }
     }
 
-    /** The interval of a repeated step; {@link #until} sets its end. */
+    /** The interval of a repeated entry; {@link #until} sets its end. */
     public final class Repeating {
         private final long intervalMs;
 
@@ -94,8 +94,8 @@ public final class Script {
     }
 
     /**
-     * The time or condition of a step. Optional limits come first; the last call is the action, which adds the step to
-     * the script. Most actions are the faults of {@link io.tidemark.chaos.Chaos} with the same name.
+     * The time or condition of an entry. Optional limits come first; the last call is the action, which adds the entry
+     * to the script. Most actions are the faults of {@link io.tidemark.chaos.Chaos} with the same name.
      */
     public final class Moment {
         private final List<Long> timesMs;
@@ -108,13 +108,15 @@ public final class Script {
             this.condition = condition;
         }
 
-        /** Makes the step optional: it may be impossible or never come, and its fault need not be triggered. */
+        /** Makes the entry optional: it may be impossible or never come, and its fault need not be triggered. */
         public Moment maybe() {
             isMaybe = true;
             return this;
         }
 
-        /** Limits the request fault or incident that follows to requests from the client with this {@code client.id}. */
+        /**
+         * Limits the request fault or incident that follows to requests from the client with this {@code client.id}.
+         */
         public Moment fromClient(String clientId) {
             return within(RequestLimit.CLIENT, clientId);
         }

@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Defines which faults a cluster must survive, and finds the steps of a schedule that go beyond that. The standard is a
- * cluster of three brokers whose topics have {@code min.insync.replicas=2}, with clients that retry. It must survive:
+ * Defines which faults a cluster must survive, and finds the entries of a schedule that go beyond that. The standard is
+ * a cluster of three brokers whose topics have {@code min.insync.replicas=2}, with clients that retry. It must survive:
  *
  * <ul>
  *   <li>requests that fail with an error after which Kafka's clients retry, and delays shorter than any timeout;
@@ -65,7 +65,7 @@ final class SurvivableFaults {
      * The ids of the disabled nodes. A coordinator, whose id is not known beforehand, has a negative number instead.
      */
     private final Set<Integer> disabledNodes = new HashSet<>();
-    /** Whether any step of the schedule disables a broker. */
+    /** Whether any entry of the schedule disables a broker. */
     private final boolean isAnyDisabled;
     /** The number of brokers and of controllers that are added and not removed yet. */
     private final Map<ArgumentType, Integer> come = new EnumMap<>(ArgumentType.class);
@@ -74,12 +74,12 @@ final class SurvivableFaults {
         this.isAnyDisabled = isAnyDisabled;
     }
 
-    /** Returns the steps that go beyond what must be survived, each with the reason. */
+    /** Returns the entries that go beyond what must be survived, each with the reason. */
     static List<String> excessesOf(Schedule schedule) {
         SurvivableFaults survivable = new SurvivableFaults(
                 schedule.steps().stream().anyMatch(step -> step.faultType().severity() == FaultSeverity.BROKER));
         for (Step step : schedule.steps()) {
-            // A step that waits for a condition may be played at any time, so it is combined with every other step.
+            // An entry that waits for a condition may be played at any time, so it is combined with every other entry.
             if (!step.condition().isEmpty()) {
                 survivable.look(step);
             }
@@ -169,7 +169,7 @@ final class SurvivableFaults {
         if (!isComing && more == 0) {
             return "the cluster would have fewer nodes than at the start";
         }
-        // An added node counts only if its step has a time: a step with a condition may not have been played yet.
+        // An added node counts only if its entry has a time: an entry with a condition may not have been played yet.
         if (step.condition().isEmpty() || !isComing) {
             come.put(argumentType, more + (isComing ? 1 : -1));
         }

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Counts the faults of a schedule that have hit the traffic of clients, as {@link BackgroundFaults#hitCount()} defines it. It reads
- * that from the account of their requests. Thread-safe.
+ * Counts the faults of a schedule that have hit the traffic of clients, as {@link BackgroundFaults#hitCount()} defines
+ * it. It reads that from the account of their requests. Thread-safe.
  */
 final class TrafficHits {
     private final Cluster cluster;
@@ -53,7 +53,10 @@ final class TrafficHits {
         this.account = ClusterInternals.running(cluster).control().journal().account();
     }
 
-    /** Plays a step, and notes what it has disturbed. A step that heals or restarts ends the time of all faults before it. */
+    /**
+     * Plays an entry, and notes what it has disturbed. After an entry that heals or restarts, earlier faults can no
+     * longer hit traffic.
+     */
     PlayedStep watch(Step step, Supplier<PlayedStep> play) {
         if (!step.faultType().isFault()) {
             PlayedStep played = play.get();
@@ -77,7 +80,10 @@ final class TrafficHits {
         return played;
     }
 
-    /** A replica is disturbed if the step has changed the leader or the ISR, or if it disables the replica without changing them yet. */
+    /**
+     * A replica is disturbed if the entry has changed the leader or the ISR, or if it disables the replica without
+     * changing them yet.
+     */
     private static Disturbance disturbanceOf(
             PlayedStep played, When since, List<PartitionState> before, List<PartitionState> after) {
         Map<String, PartitionState> byName =
@@ -120,7 +126,10 @@ final class TrafficHits {
         return replicas.stream().filter(step.nodes()::contains).toList();
     }
 
-    /** Ends the time of the faults. It includes their heal, because a paused broker reads its requests only then. */
+    /**
+     * Stops counting hits for the faults so far. Traffic during their heal still counts, because a paused broker reads
+     * its requests only then.
+     */
     synchronized void onHealed() {
         look();
         open.clear();

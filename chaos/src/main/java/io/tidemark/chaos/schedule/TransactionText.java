@@ -6,8 +6,8 @@ import io.tidemark.chaos.Chaos;
 import java.util.List;
 
 /**
- * A hanging transaction as a line of text. It is no step of a schedule, because it outlasts a heal and ends only with its
- * {@link Chaos}.
+ * A hanging transaction as a line of text. It cannot be an entry of a schedule, because it outlasts a heal and ends
+ * only with its {@link Chaos}.
  *
  * <pre>
  * openTransaction refunds orders 0 refund-1 refund-2
