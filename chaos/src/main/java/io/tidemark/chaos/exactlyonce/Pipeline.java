@@ -47,8 +47,26 @@ public interface Pipeline {
     }
 
     /**
-     * Returns true if the instance has stopped its work for good, although it was neither stopped nor killed. It is then
-     * killed and started again, as after a failed health check. Called often, by any thread.
+     * Returns true if the instance has stopped its work for good, although it was neither stopped nor killed. It is
+     * then killed and started again, as after a failed health check. Called often, by any thread.
+     *
+     * <p>An instance has also ended if its process has exited, or if it has closed its consumers and they stay closed.
+     * For an instance without a consumer, all its Kafka clients count, and it has also ended if an exception has ended
+     * its last thread. A closed consumer may be a back-off, so the threads of the instance decide how long it has to
+     * stay closed:
+     *
+     * <ul>
+     *   <li>0.3 s, if the thread or task that polled has ended, and all other threads only wait for a task;
+     *   <li>6 s, if that thread or task has ended, but another thread could replace it;
+     *   <li>the time of {@link ExactlyOnce#patience}, if that thread is still in the application's code, or cannot be
+     *       seen, as a virtual thread or one in another process cannot;
+     *   <li>6 s, if an instance has already stayed at the same line of code for that whole time. All threads that
+     *       cannot be seen count as being at one line.
+     * </ul>
+     *
+     * <p>An instance must not end before the first fault, unless it is a batch job, which is restarted when there is
+     * new input. It counts as one if it has committed its work, no exception has ended one of its threads, it has
+     * logged no error since its last write or commit, and each other instance that has done some work ends too.
      */
     default boolean hasEnded() {
         return false;
@@ -131,32 +149,38 @@ public interface Pipeline {
      *
      * <h2>Connections past the proxy</h2>
      *
-     * <p>Tidemark watches the sockets of the JVM for writes of the application that bypass these addresses.
-     * The watch adds about 30 ms to each replay, and begins with each test that may be replayed. The thread of a write decides
+     * <p>Tidemark watches the sockets of the JVM for writes of the application that bypass these addresses. The watch
+     * adds about 30 ms to each replay, and begins with each test that may be replayed. The thread of a write decides
      * whether it is the application's:
      *
      * <ul>
      *   <li>A thread that an instance has started always counts.
-     *   <li>A thread that runs a test, or answers callers as a stub does, never counts. Its writes are no evidence against other threads
-     *       either.
-     *   <li>Any other thread, such as that of a shared pool or a static HTTP client, counts if its writes to that server follow the
-     *       input so closely and so often that the chance of a coincidence is below 1 in 10,000.
-     *   <li>A pool that runs a task with code of your project counts at once, unless that server also gets data while the application
-     *       has no input. If tests run in parallel, the chance of a coincidence must also be below 1 in 100.
+     *   <li>A thread that runs a test, or answers callers as a stub does, never counts. Its writes do not affect
+     *       whether other threads count.
+     *   <li>Any other thread, such as that of a shared pool or a static HTTP client, counts if its writes to that
+     *       server follow the input so closely and so often that the chance of a coincidence is below 1 in 10,000.
+     *   <li>A pool that runs a task with code of your project counts at once, unless that server also gets data while
+     *       the application has no input. If tests run in parallel, the chance of a coincidence must also be below 1 in
+     *       100.
      * </ul>
      *
-     * <p>The test's own code uses the real address of a routed service too. So at that address, the last two rules count only tasks with
-     * code of your project, and none if such a task writes there before the first input, as one of {@code beforeEachInput} or of a
-     * reader does. They leave out the threads that callbacks and stubs start. They also leave out the run of the test method, so such a
-     * write shows only in the first replay, which has then repeated it once. If a stub hands its writes to a pool that it has not
-     * started, they look like those of the application, so name that connection.
+     * <p>The test's own code uses the real address of a routed service too. So at that address, the last two rules
+     * count only tasks with code of your project, and none if such a task writes there before the first input, as one
+     * of {@code beforeEachInput} or of a reader does. They leave out the threads that callbacks and stubs start. They
+     * also leave out the run of the test method, so such a write shows only in the first replay, which has then
+     * repeated it once. If a stub hands its writes to a pool that it has not started, they look like those of the
+     * application, so name that connection.
      *
-     * <p>Likewise, a test that runs at the same time uses the services that it routes. If your application does not route such a service,
-     * only the rule of 1 in 10,000 applies to a shared thread while the other test's method runs, or one of its instances starts or ends.
-     * Several replays may have repeated such a write before they end.
+     * <p>Likewise, a test that runs at the same time uses the services that it routes. If your application does not
+     * route such a service, only the rule of 1 in 10,000 applies to a shared thread while the other test's method runs,
+     * or one of its instances starts or ends. Several replays may have repeated such a write before they end.
      *
-     * <p>If tests run in parallel, or if only a library's code sends the data, the last two rules can miss a shared thread: a rare write
-     * gives too little evidence, and so does a verdict with a few quick trials.
+     * <p>If tests run in parallel, or if only a library's code sends the data, the last two rules can miss a shared
+     * thread: a rare write gives too little evidence, and so does a verdict with a few quick trials.
+     *
+     * <p>The watch uses the JDK's Flight Recorder. If that is unavailable, a verdict asks an open question, and replays
+     * are refused. The watch does not see Netty's native transports, so a verdict also asks if an instance has such a
+     * transport and a service whose address could not be replaced.
      */
     final class Instance {
         private final int number;
@@ -167,7 +191,10 @@ public interface Pipeline {
         private final Map<String, String> clientConfig;
         final Routes routes;
 
-        /** Creates an instance for a pipeline that the test starts itself. It reaches all services at their real addresses. */
+        /**
+         * Creates an instance for a pipeline that the test starts itself. It reaches all services at their real
+         * addresses.
+         */
         public Instance(
                 int number,
                 String bootstrapServers,
@@ -201,8 +228,8 @@ public interface Pipeline {
         }
 
         /**
-         * Returns the address for all Kafka clients of the instance, which is different after each start. A kill cuts only the
-         * connections to this address, and to those from {@link #addressOf}.
+         * Returns the address for all Kafka clients of the instance, which is different after each start. A kill cuts
+         * only the connections to this address, and to those from {@link #addressOf}.
          */
         public String bootstrapServers() {
             return bootstrapServers;
@@ -224,16 +251,16 @@ public interface Pipeline {
         }
 
         /**
-         * Returns the settings with which the clients of the instance connect: {@link #bootstrapServers()} and, in a cluster with
-         * security, the login of its first user.
+         * Returns the settings with which the clients of the instance connect: {@link #bootstrapServers()} and, in a
+         * cluster with security, the login of its first user.
          */
         public Map<String, String> clientConfig() {
             return clientConfig;
         }
 
         /**
-         * Returns the address that the instance must use in place of the real one of a TCP service. Each request to it is
-         * then a point at which the instance can be killed, and a kill cuts these connections too. Thread-safe.
+         * Returns the address that the instance must use in place of the real one of a TCP service. Each request to it
+         * is then a point at which the instance can be killed, and a kill cuts these connections too. Thread-safe.
          *
          * <p>The proxy recognizes PostgreSQL, MySQL, MariaDB, H2 2.x, Redis (RESP2 and RESP3) and HTTP/1.1 by the first
          * bytes of a connection. In these protocols:
@@ -282,13 +309,15 @@ public interface Pipeline {
          *
          * <p>It understands the URLs of PostgreSQL, MySQL, MariaDB, SQL Server, Oracle and H2, and any other URL with
          * {@code //host:port}. It refuses a URL from which the driver has to look the address up: a TNS alias, a named
-         * instance without a port, a service file or a DNS SRV record. It also refuses a Unix socket.
+         * instance without a port, a service file or a DNS SRV record. It also refuses a Unix socket. With
+         * {@code sslmode=verify-full}, the host name of the database has to resolve to 127.0.0.1.
          *
-         * <p>{@link ExactlyOnce#verify} also accepts the URL of an embedded H2 database. It serves that database over TCP
-         * until the run ends, and one in memory keeps its data until the JVM ends. So does a replay. A test with
+         * <p>{@link ExactlyOnce#verify} also accepts the URL of an embedded H2 database. It serves that database over
+         * TCP until the run ends, and one in memory keeps its data until the JVM ends. So does a replay. A test with
          * {@link TestedApplication} and without faults gets that URL back as it is.
          *
-         * <p>A replay saves the database, and undoes its changes. It logs in with the URL, or with a {@code ReplayedStore}.
+         * <p>A replay saves the database, and undoes its changes. It logs in with the URL, or with a
+         * {@code ReplayedStore}.
          *
          * @throws IllegalArgumentException if the URL has no host, like that of another embedded database
          */

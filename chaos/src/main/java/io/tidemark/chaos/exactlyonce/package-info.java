@@ -2,13 +2,13 @@
  * Tests whether an application that is killed and started again leaves the same result as without a kill.
  *
  * <ul>
- *   <li>{@link io.tidemark.chaos.exactlyonce.ExactlyOnce} sends records, kills and disturbs the application at each of its
- *       steps, and checks that each record is processed exactly once.
- *   <li>{@link io.tidemark.chaos.exactlyonce.KillTest} repeats any test and kills the application at another request each
- *       time. {@code @KillEverywhere} does this for a test method.
+ *   <li>{@link io.tidemark.chaos.exactlyonce.ExactlyOnce} sends records, kills and disturbs the application at each of
+ *       its steps, and checks that each record is processed exactly once.
+ *   <li>{@link io.tidemark.chaos.exactlyonce.KillTest} repeats any test and kills the application at another request
+ *       each time. {@code @KillEverywhere} does this for a test method.
  * </ul>
  *
- * <p>Both reach the cluster through gateways, which cut the connections of an instance
+ * <p>In both, the application reaches the cluster through a proxy. To kill an instance, the proxy cuts its connections
  * at one of its requests, so that nothing which it does while it closes reaches a broker.
  *
  * <p>{@link io.tidemark.chaos.exactlyonce.ExactlyOnceVerdict} is computed at the end from the output,
@@ -19,9 +19,9 @@
  *
  * <h2>Implementation</h2>
  *
- * <p>This package has only the API. The builder yields a {@code Description}, the engine in {@code chaos.judge} makes a
- * {@code Report} of it, and verdicts, texts and pages are views of that. Only the output convicts, because an application may keep
- * its progress anywhere.
+ * <p>This package has only the API. The builder creates a {@code Description} of the test, and {@code VerdictRun} runs
+ * it and returns a {@code Report}. Verdicts, texts and pages show that report. A finding is based only on the output,
+ * because an application may keep its progress anywhere.
  *
  * <ul>
  *   <li>Each start of an application instance has its own {@code Gateway}: a proxy with one port for each broker and
@@ -31,12 +31,11 @@
  *       One class for each protocol names the requests to a service, and answers them with errors.
  *   <li>To kill an instance, the gateway cuts all its connections. Later requests of its clients fail at once, so that
  *       {@code close()} returns. Its group membership ends as if it had timed out; see also {@code OpenTransactions}.
- *   <li>The packages in {@code chaos.judge} are the stages of a verdict: {@code run} the application, {@code observe} its
- *       steps, {@code plan} a trial for each fault at each step, {@code inject} the fault, wait for it to {@code recover},
- *       {@code check} a described output or {@code read}, {@code record} and compare all {@code effects}, and {@code report}.
- *       {@code drive} connects them. Each trial has a few records of its own, so a finding has one cause.
- *   <li>{@code KillTest} and {@code @KillEverywhere} use the same stages. A first run of the test records the requests, and each
- *       other run is one trial.
+ *   <li>The package {@code chaos.internal.engine} runs the application, learns its steps, injects a fault at each step,
+ *       and reports. {@code chaos.internal.numbered} generates the input and checks the output. Each trial has a few
+ *       records of its own, so a finding has one cause.
+ *   <li>{@code KillTest} and {@code @KillEverywhere} use the same engine. A first run of the test records the requests,
+ *       and each other run is one trial.
  *   <li>The verdict is tested with correct and wrong applications: {@code RightPipelinesIT}, {@code WrongPipelinesIT}
  *       and the module {@code chaos/gallery}.
  * </ul>

@@ -40,10 +40,11 @@ import org.springframework.util.FileSystemUtils;
 /**
  * Runs a Spring Boot application for {@code ExactlyOnce} or {@code @KillEverywhere}, with a new context for each start.
  * Its Kafka clients, its data sources, Redis and the services of its {@code ConnectionDetails} connect through the
- * instance's gateway, so a kill cuts them all.
+ * instance's proxy, so a kill cuts them all.
  *
- * <p>The property {@code tidemark.route.payments=payments.base-url} also reroutes the address in {@code payments.base-url},
- * under the name {@code payments}. Addresses that {@code tidemark.direct} lists as {@code host:port} stay as they are.
+ * <p>The property {@code tidemark.route.payments=payments.base-url} also reroutes the address in
+ * {@code payments.base-url}, under the name {@code payments}. Addresses that {@code tidemark.direct} lists as
+ * {@code host:port} stay as they are.
  *
  * <pre>{@code
  * ExactlyOnce.on(cluster).from("orders").inputExample("order-${n}")
@@ -51,41 +52,80 @@ import org.springframework.util.FileSystemUtils;
  *         .verify();
  * }</pre>
  *
+ * <h2>Properties of an instance</h2>
+ *
+ * <ul>
+ *   <li>{@code server.port} is a free port, and {@code spring.kafka.streams.state-dir} is an empty folder, unless the
+ *       test passes them.
+ *   <li>{@code spring.kafka.consumer.auto-offset-reset} is {@code earliest}, unless the application sets it. To try the
+ *       fault {@code ADDED_PARTITIONS}, pass the value that you use in production.
+ *   <li>{@code tidemark.instance} is the number of the instance.
+ * </ul>
+ *
+ * <h2>Databases</h2>
+ *
+ * <p>An embedded H2 database is served over TCP on the loopback interface. All instances share it, even if its name is
+ * random. A restart keeps the data, because Hibernate's {@code create} and {@code create-drop}, {@code schema.sql} and
+ * {@code data.sql} take effect only in the first context. With {@code ofTest}, that is the test's own.
+ *
+ * <p>HikariCP is told to evict a broken connection of an embedded H2, as it does for other databases. With an H2 server
+ * of your own, set {@code spring.datasource.hikari.exception-override-class-name} to a class that does so. Otherwise an
+ * application that retries within 500 ms keeps the broken connection until a restart.
+ *
+ * <h2>Addresses that are replaced</h2>
+ *
+ * <ul>
+ *   <li>Kafka's address is replaced in {@code spring.kafka.*}, {@code KafkaConnectionDetails}, your own factory,
+ *       {@code KafkaAdmin} and Streams beans, the binders of Spring Cloud Stream, and properties that end in
+ *       {@code .bootstrap-servers} or {@code .kafka.brokers}.
+ *   <li>Spring Boot's own data source or R2DBC connection is named after {@code spring.datasource.name} in findings, or
+ *       else {@code database}. Any other {@code DataSource} has the name of its bean.
+ *   <li>A JDBC or R2DBC URL is replaced in any other property that ends in {@code url}, except those of Flyway and
+ *       Liquibase. The service of {@code ledger.url} is named {@code ledger}.
+ *   <li>The {@code http://} URL of a running local server is replaced in any property, also if a {@code @FeignClient}
+ *       refers to it. The service of {@code payments.base-url} is named {@code payments}. The URLs of schema
+ *       registries, telemetry, Eureka, Spring Cloud Config, token issuers and allowed origins stay.
+ *   <li>A single Redis server is named {@code redis}, or after your connection factory bean. The services of other
+ *       {@code ConnectionDetails} are named {@code mongo}, {@code rabbit} and so on.
+ * </ul>
+ *
  * <h2>Addresses that are not replaced</h2>
  *
  * <ul>
- *   <li><b>The client does not allow it.</b> For a Kafka factory or binder, the start then fails. Other services keep their address, and
- *       the log has a warning. Examples are an embedded database other than H2, a connection pool that has already started, and a Redis
- *       cluster.
- *   <li><b>The test passes a Kafka address in a property of your own,</b> or, with {@code of}, in a system property. Tidemark takes that
- *       for a second cluster, leaves it alone and logs a warning. If you mean the cluster of the test, pass
- *       {@code ${spring.kafka.bootstrap-servers}}. The addresses in {@code spring.kafka.*} and that of the default binder are replaced
- *       even if the test passes them.
- *   <li><b>The application's code creates a client itself,</b> with an address that is written in the code or comes from a property that
- *       Tidemark does not know. That client connects directly. An address from a static field or {@code System.getProperty} is replaced
- *       only if it is passed to one of Spring's client factories.
+ *   <li><b>The client does not allow it.</b> For a Kafka factory or binder, the start then fails. Other services keep
+ *       their address, and the log has a warning. Examples are an embedded database other than H2, a connection pool
+ *       that has already started, and a Redis cluster.
+ *   <li><b>The test passes a Kafka address in a property of your own,</b> or, with {@code of}, in a system property.
+ *       Tidemark takes that for a second cluster, leaves it alone and logs a warning. If you mean the cluster of the
+ *       test, pass {@code ${spring.kafka.bootstrap-servers}}. The addresses in {@code spring.kafka.*} and that of the
+ *       default binder are replaced even if the test passes them.
+ *   <li><b>The application's code creates a client itself,</b> with an address that is written in the code or comes
+ *       from a property that Tidemark does not know. That client connects directly. An address from a static field or
+ *       {@code System.getProperty} is replaced only if it is passed to one of Spring's client factories.
  * </ul>
  *
  * <h2>When an instance ends</h2>
  *
- * <p>An application may close its context or call {@code System.exit}. That ends only its instance, which is restarted. To intercept
- * {@code System.exit}, Tidemark needs {@code byte-buddy-agent} on the class path, which comes with Mockito. A call of
- * {@code System.exit} in a library, or through the method reference {@code System::exit}, still ends the JVM. Tidemark closes the Kafka
- * clients that the instance's beans still hold. It cannot find a producer in a static field or a local variable.
+ * <p>An application may close its context or call {@code System.exit}. That ends only its instance, which is restarted.
+ * To intercept {@code System.exit}, Tidemark needs {@code byte-buddy-agent} on the class path, which comes with
+ * Mockito. A call of {@code System.exit} in a library, or through the method reference {@code System::exit}, still ends
+ * the JVM. Tidemark closes the Kafka clients that the instance's beans still hold. It cannot find a producer in a
+ * static field or a local variable.
  *
  * <h2>Shorter waits</h2>
  *
  * <p>Unless the application has the property {@code tidemark.short-waits=false}, {@code verify()} shortens these waits:
  *
  * <ul>
- *   <li>{@code heartbeat.interval.ms} of a classic group and {@code commit.interval.ms} of Kafka Streams are 100 ms, unless the
- *       application sets a value.
- *   <li>During an outage, the pauses of Spring's fixed or exponential back-off are skipped, but count towards the outage of 10 s. A
- *       listener with three retries of 2 s gives up during the outage; one with seven outlasts it.
- *   <li>After a single error, the first pause of that back-off is skipped, and the second is cut to 600 ms. The last attempt comes no
- *       earlier than configured.
- *   <li>For a long outage of the brokers, {@code delivery.timeout.ms} and {@code max.block.ms} of Spring's producers and the timeout of a
- *       container's commit end within a second, in their usual order. A timeout above three minutes stays.
+ *   <li>{@code heartbeat.interval.ms} of a classic group and {@code commit.interval.ms} of Kafka Streams are 100 ms,
+ *       unless the application sets a value.
+ *   <li>During an outage, the pauses of Spring's fixed or exponential back-off are skipped, but count towards the
+ *       outage of 10 s. A listener with three retries of 2 s gives up during the outage; one with seven outlasts it.
+ *   <li>After a single error, the first pause of that back-off is skipped, and the second is cut to 600 ms. The last
+ *       attempt comes no earlier than configured.
+ *   <li>For a long outage of the brokers, {@code delivery.timeout.ms} and {@code max.block.ms} of Spring's producers
+ *       and the timeout of a container's commit end within a second, in their usual order. A timeout above three
+ *       minutes stays.
  * </ul>
  *
  * <p>Back-offs stay as they are if the application has scheduled tasks.
@@ -129,15 +169,23 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
     }
 
     /**
-     * Returns a factory for instances that start from the configuration of a running {@code @SpringBootTest}. They have its
-     * profiles, imports and properties, and use its containers and databases, with the rows that these have now. Each has
-     * its own mock beans, which are stubbed like those of the test.
+     * Returns a factory for instances that start from the configuration of a running {@code @SpringBootTest}. They have
+     * its profiles, imports and properties, and use its containers and databases, with the rows that these have now.
+     * Each has its own mock beans, which are stubbed like those of the test.
      *
-     * <p>The listeners and scheduled tasks of the test's own context are paused from the first start until the run ends.
+     * <p>The instances also use the test's beans of embedded Kafka, WireMock, MockWebServer, MockServer and GreenMail,
+     * and its containers with {@code @ServiceConnection}, and do not stop them. They get the values of
+     * {@code @DynamicPropertySource} and {@code DynamicPropertyRegistrar} from the test's context, so those methods do
+     * not run again.
+     *
+     * <p>The test's own context, and other cached contexts on the same cluster, are paused from the first start until
+     * the run ends. That stops their listener containers, Kafka Streams, input bindings, scheduled tasks and the
+     * application's {@code Lifecycle} beans. Afterwards, a {@code @Scheduled} task waits for the rest of its delay, and
+     * a cron task for its next time. If a bean does not start again, its context is discarded after the test.
      *
      * @param test the instance of the test class: {@code this}
-     * @param properties as for {@link #of}; they override those of the test. {@code tidemark.shared} lists the names of further
-     *     beans that the instances take from the test's context, such as a fake server
+     * @param properties as for {@link #of}; they override those of the test. {@code tidemark.shared} lists the names of
+     *     further beans that the instances take from the test's context, such as a fake server
      * @throws IllegalArgumentException if Spring runs no context for the test
      * @throws IllegalStateException if the test method runs in a transaction
      */
@@ -158,11 +206,14 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
     }
 
     /**
-     * Returns a factory for the instances of an application, in a test without {@code @SpringBootTest}.
+     * Returns a factory for the instances of an application, in a test without {@code @SpringBootTest}. Its component
+     * scan also finds a plain {@code @Configuration} among your test classes, so mark those as
+     * {@code @TestConfiguration}.
      *
      * @param application the class with {@code @SpringBootApplication}
      * @param properties each as {@code key=value}; they override the application's files. A value may use the
-     *     placeholders {@code tidemark.instance}, {@code tidemark.input}, {@code tidemark.output} and {@code tidemark.group}
+     *     placeholders {@code tidemark.instance}, {@code tidemark.input}, {@code tidemark.output} and
+     *     {@code tidemark.group}
      */
     public static Factory of(Class<?> application, String... properties) {
         Map<String, String> byKey = byKey(application, properties);
@@ -357,7 +408,10 @@ public final class SpringBootPipeline implements Pipeline, RunningApplication {
         return now.context();
     }
 
-    /** Returns true if the application has exited or closed its context, or an error has stopped a listener or Kafka Streams. */
+    /**
+     * Returns true if the application has exited or closed its context, or an error has stopped a listener or Kafka
+     * Streams.
+     */
     @Override
     public boolean hasEnded() {
         Running now = running;
