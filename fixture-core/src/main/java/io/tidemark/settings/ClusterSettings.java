@@ -63,7 +63,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     private BackendType backend = BackendType.DEFAULT.resolved();
     private String bootstrapServers = "";
     private @Nullable Map<String, String> clientConfig;
-    // 0 leaves a number to the configs.
+    // With 0, the configs decide the number.
     private int brokers;
     private int controllers;
     private boolean combined;
@@ -320,7 +320,7 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
      * }</pre>
      */
     public B authorizer() {
-        // A class of the user stays.
+        // Keeps an authorizer class that the user has configured.
         return config.getOrDefault(BrokerConfigs.AUTHORIZER_CLASS_NAME, "").isBlank()
                 ? config(BrokerConfigs.AUTHORIZER_CLASS_NAME, StandardAuthorizer.CLASS_NAME)
                 : self();
@@ -344,10 +344,63 @@ public abstract class ClusterSettings<B extends ClusterSettings<B>> {
     /**
      * Sets a broker config on every node. It overrides the value in {@link FixtureDefaults}.
      *
-     * <p>{@code node.id}, {@code port}, {@code listeners} and {@code advertised.listeners} describe the first broker; the
-     * ids and ports of the others count up from it. Names that Kafka has dropped are ignored with a warning. Other unknown
-     * names are refused, unless {@code tidemark.unknown.configs} was set to {@code warn} before.
-     * {@code tidemark.config.file} sets all configs in a properties file, or in the {@code environment} of a compose file.
+     * <p>These configs decide the ids and addresses. They describe the first broker, and the ids and ports of the
+     * others count up from it:
+     *
+     * <ul>
+     *   <li>{@code node.id} or {@code broker.id} is the id of the first broker. All ids must be from 0 to 1000.
+     *       {@code cluster.id} is the id of the cluster.
+     *   <li>{@code port} is the port of {@link Cluster#bootstrapServers()}. A list gives one port for each broker.
+     *   <li>Of the {@code listeners}, {@code bootstrapServers()} returns the one that is named after the cluster's
+     *       security protocol, such as {@code PLAINTEXT}. If that one advertises another host and a second one
+     *       advertises {@code localhost}, they are read as those of a container. The fixture chooses the addresses of
+     *       {@code CONTROLLER}, {@code REPLICATION} and those in {@code controller.listener.names}.
+     *   <li>With {@code process.roles=broker,controller}, the first brokers are also the controllers.
+     *   <li>Three entries in {@code controller.quorum.voters} or {@code controller.quorum.bootstrap.servers} give three
+     *       controllers and three brokers, unless the test sets these numbers, as {@code @KafkaCluster} always does. If
+     *       the ports of several brokers would overlap, there is only one broker.
+     *   <li>{@code tidemark.brokers.stopped} lists the ids of the brokers that are down when the test begins.
+     * </ul>
+     *
+     * <p>These are accepted with a warning:
+     *
+     * <ul>
+     *   <li>Names that Kafka has dropped since 2.8, variables such as {@code KAFKA_HEAP_OPTS}, and the configs with
+     *       which nodes reach each other are ignored.
+     *   <li>The paths in {@code log.dirs} are ignored. Each broker gets that number of log directories in the cluster's
+     *       folder.
+     *   <li>A {@code log.segment.bytes} below 1048576 works, and {@code DescribeConfigs} shows it as
+     *       {@code internal.segment.bytes}.
+     *   <li>With {@code tidemark.kafka3.topic.configs.enable=true}, topics accept the configs of Kafka 3.9. Of these,
+     *       {@code message.format.version} and {@code message.downconversion.enable} have no effect.
+     *   <li>An unknown name is passed to plugins if {@code tidemark.unknown.configs} was set to {@code warn} before.
+     *       Otherwise it is refused. An unknown variable is refused only if it resembles a config, and never in the
+     *       whole environment of a container, which has a variable for listeners or ZooKeeper.
+     * </ul>
+     *
+     * <p>The class {@code kafka.security.authorizer.AclAuthorizer} starts its successor, the
+     * {@code StandardAuthorizer}. {@code sasl.login.callback.handler.class} may name only Kafka's
+     * {@code OAuthBearerLoginCallbackHandler}.
+     *
+     * <p>{@code tidemark.config.file} sets all configs in a properties file, or in the {@code environment} of a compose
+     * file, as a map or a list. Placeholders are filled from the environment of the JVM. These rules apply to the
+     * variables of a container:
+     *
+     * <ul>
+     *   <li>A listener that advertises {@code localhost} or {@code 127.0.0.1} listens on the loopback interface at the
+     *       advertised port. Listeners for other containers are left out. If there are only such listeners, they move
+     *       to {@code localhost} and keep their ports.
+     *   <li>With {@code KAFKA_ADVERTISED_HOST_NAME} or {@code ALLOW_PLAINTEXT_LISTENER} and no listeners, the port is
+     *       {@code KAFKA_ADVERTISED_PORT}, {@code KAFKA_PORT} or 9092.
+     *   <li>The cluster gets as many brokers as the highest replication factor needs, unless the test sets their
+     *       number. A broker id above 1000 is ignored.
+     *   <li>The topics in {@code KAFKA_CREATE_TOPICS} are created. If a listener has a login,
+     *       {@code KAFKA_CLIENT_USERS} and {@code KAFKA_CLIENT_PASSWORDS} give the users.
+     *   <li>The start is refused if a keystore or the PLAIN users are in a mounted file. Add
+     *       {@code ssl.keystore.location} or the listener's {@code sasl.jaas.config}, or call {@link #security}.
+     *   <li>A plain file of variables, without quotes, dashes, placeholders or any of these cases, is read as ordinary
+     *       configs. A listener for other hosts is then kept, and bound to all interfaces.
+     * </ul>
      *
      * @param name the name of the config as in Kafka, for example {@code num.partitions}, or as a variable of its container
      *     images, for example {@code KAFKA_NUM_PARTITIONS}

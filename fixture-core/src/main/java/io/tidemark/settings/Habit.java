@@ -43,8 +43,9 @@ public enum Habit {
      *       was not seen before, or moves a number or the number of rows the same way and no further. To see that, Tidemark reads the
      *       tables at the first 15 writes and commits of the test, each of which waits up to 500 ms for a database.
      *   <li>Tidemark compares the keys and values of the records, field by field if they are JSON or a form. It ignores headers, times,
-     *       and ids that are new with each delivery. A number that changes with each delivery counts only if it moves by the same step,
-     *       as a balance does. If the group has got several records during the test, Tidemark may miss the difference and report only a
+     *       and ids that are new with each delivery. A number that changes with each delivery counts only if it
+     *       moves by the same amount, as a balance does.
+     *       If the group has got several records during the test, Tidemark may miss the difference and report only a
      *       duplicate.
      *   <li>After the test, Tidemark delivers no record again to Kafka Streams, to share groups, or to consumers that commit in a
      *       transaction or not at all. It also delivers none if several tests use the cluster at the same time.
@@ -78,10 +79,10 @@ public enum Habit {
      * @throws IllegalArgumentException if a name is unknown
      */
     public static Set<Habit> parse(String list) {
-        // A plain test has an empty list, and must not load the parser.
+        // Skips the parser for an empty list, so that a test without habits does not load it.
         return list.isEmpty()
                 ? EnumSet.noneOf(Habit.class)
-                : NameList.parse(list, Habit.class, "worst", "normal", "The manners of a cluster");
+                : NameList.parse(list, Habit.class, "worst", "normal", "The habits of a cluster");
     }
 
     /** Returns the name for {@link #parse}, for example {@code offset-gaps}. */

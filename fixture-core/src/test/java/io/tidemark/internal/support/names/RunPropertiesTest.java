@@ -41,9 +41,10 @@ class RunPropertiesTest {
 
     @Test
     void theDocsListEachSetting() throws IOException {
-        String page = Files.readString(ROOT.resolve("samples/docs/run-settings.md"));
+        String page = Files.readString(ROOT.resolve("samples/docs/settings.md"));
+        String text = found("(?s)\\n## Settings of the test run.*?\\n## ", page).getFirst();
 
-        assertThat(found("(?<=\\n\\| `)tidemark[^`]+", page)).containsExactlyInAnyOrderElementsOf(RunProperties.NAMES);
+        assertThat(found("(?<=\\n\\| `)tidemark[^`]+", text)).containsExactlyInAnyOrderElementsOf(RunProperties.NAMES);
     }
 
     @Test
@@ -55,7 +56,7 @@ class RunPropertiesTest {
 
         assertThat(names)
                 .filteredOn(name -> !name.matches(OTHERS) && BrokerConfigs.DEFINITION.key(name) == null)
-                .as("add a new name to RunProperties.NAMES and run-settings.md, or to OTHERS")
+                .as("add a new name to RunProperties.NAMES and settings.md, or to OTHERS")
                 .containsExactlyInAnyOrderElementsOf(RunProperties.NAMES);
     }
 
