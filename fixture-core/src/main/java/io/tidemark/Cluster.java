@@ -117,6 +117,19 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * Map<String, String> settings = cluster.clientConfig("test", Security.PLAIN);
      * }</pre>
      *
+     * <p>The cluster creates the certificates and credentials that its users need for these configs:
+     *
+     * <ul>
+     *   <li>{@code listeners=PLAINTEXT://:0} adds a listener without a login, for {@code clientConfig("",
+     *       Security.NONE)}. Its clients are the user {@code ANONYMOUS}.
+     *   <li>{@code listeners=OUTSIDE://:0} with {@code listener.security.protocol.map=OUTSIDE:SASL_SSL} adds a named
+     *       listener with its own protocol.
+     *   <li>{@code listener.name.outside.sasl.enabled.mechanisms=PLAIN} gives that listener other mechanisms.
+     * </ul>
+     *
+     * <p>The mechanism PLAIN always accepts the declared users with their original passwords, even if the test has
+     * changed a SCRAM password.
+     *
      * @param user is ignored if the security has no users
      * @throws IllegalArgumentException if there is no such user, or no listener has this security
      */
@@ -265,6 +278,12 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * <pre>{@code
      * cluster.rollingRestart(Map.of("tidemark.kafka.release", "4.4")); // then Admin.updateFeatures raises the features
      * }</pre>
+     *
+     * <p>After a change of {@code sasl.enabled.mechanisms}, {@link #clientConfig(String, Security)} returns settings
+     * for the new mechanism, and creates missing SCRAM credentials. {@code authorizer.class.name} can change only in a
+     * cluster that was declared without an authorizer, and whose clients all have a login or a certificate. The
+     * listener of the controllers then stays without a login, so a client with {@code bootstrap.controllers} has all
+     * rights. {@link #reset()} deletes the added credentials and ACLs.
      *
      * @param configs the static configs to change on every node; empty to change none
      * @throws IllegalArgumentException if a node cannot get the configs; no node was stopped
@@ -433,6 +452,10 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * }
      * }</pre>
      *
+     * <p>Because the nodes keep running, their counters continue: metrics, producer ids, the trigger counts of disk
+     * faults, and the epochs of brokers and controllers. Kafka cannot lower {@code kraft.version} or most levels of
+     * {@code metadata.version}, so a reset cannot either.
+     *
      * @throws ClusterException if something cannot be reset, such as an upgrade after which {@code metadata.version} was
      *     raised; the message says what
      * @throws IllegalStateException if the cluster was started {@linkplain Builder#from from saved data}, which a reset
@@ -477,8 +500,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     }
 
     /**
-     * Records a warning about a probable mistake in the test. If the test fails, its evidence lists the warning among
-     * the findings.
+     * Records a warning about a probable mistake in the test. If the test fails, its evidence lists it.
      *
      * <pre>{@code
      * cluster.warn("Producer of parameter [producer]", "has the setting [linger.msec], which it does not know");
@@ -490,7 +512,7 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
     }
 
     /**
-     * Takes the thread of a closed client that a fault keeps from ending.
+     * Registers the thread of a closed client that a fault keeps from ending, so that the cluster joins it at its end.
      *
      * @hidden
      */
@@ -509,6 +531,10 @@ public final class Cluster extends InspectableCluster implements TargetCluster, 
      * cluster.saveTo(prepared);
      * Cluster another = Cluster.builder().brokers(3).from(prepared).start();
      * }</pre>
+     *
+     * <p>The folder takes the space of the records on all replicas, and of a few small files for each replica. Its file
+     * {@code tidemark.properties} holds the version of its format. A start refuses a folder with a later format, and
+     * one for which this method did not finish.
      *
      * @throws IllegalArgumentException if the folder is not empty
      */

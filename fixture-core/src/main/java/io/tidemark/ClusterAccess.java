@@ -22,6 +22,31 @@ import java.util.function.Consumer;
  * }</pre>
  *
  * <p>Clients without a login are the user {@code ANONYMOUS}.
+ *
+ * <p>The configs {@code super.users} and {@code allow.everyone.if.no.acl.found} have the effect that Kafka documents.
+ * The nodes themselves have all rights. A client that connects to the controllers ({@code bootstrap.controllers}) needs
+ * rights like any other. It logs in with SASL/PLAIN over {@code SASL_PLAINTEXT}, with the name and password of a
+ * declared user.
+ *
+ * <h2>With your own authorizer or principal builder</h2>
+ *
+ * <ul>
+ *   <li>Your authorizer gets the principal object that your builder has made. As in Kafka, a controller gets that
+ *       object through the builder's {@code serialize} and {@code deserialize}, and a node that is both broker and
+ *       controller has one authorizer for each role. A node has started only when the stages that {@code start} returns
+ *       are complete.
+ *   <li>A plain {@code Authorizer} serves {@code createAcls}, {@code describeAcls} and {@code deleteAcls} of
+ *       {@code Admin}. The ACLs of a subclass of {@code StandardAuthorizer} are stored in the metadata log instead. It
+ *       gets them through {@code addAcl} and {@code removeAcl}, and its {@code createAcls}, {@code deleteAcls} and
+ *       {@code acls} are not called.
+ *   <li>Your authorizer decides what {@code super.users} means, but super users who connect directly to a controller
+ *       bypass both plugins. A node that you start yourself has all rights on a controller if its name, or the name
+ *       that your builder gives it, is in {@code super.users}.
+ *   <li>On Apache Kafka, both plugins also see the requests of the nodes and of Tidemark. Without TLS or a login, the
+ *       nodes are {@code User:ANONYMOUS} there, and Tidemark adds that name to {@code super.users}.
+ *   <li>The builder gets the TLS session, the SASL mechanism and user, and the property {@code OAUTHBEARER.token}, but
+ *       no SASL extensions. If it throws an exception, the node closes the client's connection.
+ * </ul>
  */
 @ApiStatus.Stable
 public final class ClusterAccess {

@@ -14,6 +14,11 @@ import java.util.function.Consumer;
  * <pre>{@code
  * cluster.certificates().renew();
  * }</pre>
+ *
+ * <p>To use certificates of your own, set {@code ssl.keystore.location} and Kafka's related configs on the cluster. To
+ * replace them on a running broker, set {@code listener.name.ssl.ssl.keystore.location} with
+ * {@code Admin.incrementalAlterConfigs}. The first {@code ssl} in this name is the listener, which is named after its
+ * security protocol. If you have changed the file, set the same path again, and the broker reloads it.
  */
 @ApiStatus.Stable
 public final class ClusterCertificates {

@@ -23,10 +23,13 @@ import java.time.Instant;
  * cluster.clock().advance(Duration.ofDays(8));
  * // Kafka keeps records for a week: they are gone.
  * }</pre>
+ *
+ * <p>{@link Cluster#reset()} and {@link Cluster#heal()} return the clock to the system's time, but {@code chaos.heal()}
+ * does not.
  */
 @ApiStatus.Stable
 public final class ClusterClock {
-    /** The first step of a longer push: transactions time out in it, so that their ids can expire in the rest. */
+    /** The first part of a long advance. Transactions time out in it, so that their ids can expire in the rest. */
     private static final Duration FIRST_STEP = Duration.ofHours(1);
     /** The end of the year 9999. Timestamps, timers and the files that store them all have room for it. */
     private static final Instant LATEST = Instant.ofEpochSecond(253_402_300_799L);
@@ -43,12 +46,15 @@ public final class ClusterClock {
 
     /**
      * Returns a clock whose {@link #advance} also advances the time of all Kafka clients of the test.
-     * Their timeouts, back-offs, automatic commits and timestamps follow it until the test ends. The time
-     * passes in up to 100 steps of at least 5 seconds, so that they can poll and send heartbeats in between.
+     * Their timeouts, back-offs, automatic commits and timestamps follow it until the test ends. The clock
+     * advances by 5 to 25 seconds at a time, so that the clients can poll and send heartbeats in between.
      *
      * <pre>{@code
      * cluster.clock().withClients().advance(Duration.ofMinutes(2)); // the default of delivery.timeout.ms
      * }</pre>
+     *
+     * <p>For a duration of more than about two hours, it advances by more at a time, and requests can time out. Beyond
+     * about a day, one advance exceeds the default {@code max.poll.interval.ms}, and consumers lose their partitions.
      *
      * @throws IllegalStateException if the test does not have the annotation {@code @ClientClock}
      */

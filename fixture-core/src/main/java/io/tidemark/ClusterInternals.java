@@ -55,7 +55,7 @@ public final class ClusterInternals {
         return faults;
     }
 
-    /** Runs a heal or a step of a {@link FaultPlayer} while the cluster has no other heal, reset or step. */
+    /** Runs a heal or an action of a {@link FaultPlayer} while the cluster has no other heal, reset or such action. */
     public static void inTurn(Cluster cluster, Runnable task) {
         cluster.services().inTurn(task);
     }

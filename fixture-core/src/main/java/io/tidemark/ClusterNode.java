@@ -288,6 +288,11 @@ public final class ClusterNode {
      * cluster.broker(2).restartWith(Map.of("auto.create.topics.enable", "false"));
      * }</pre>
      *
+     * <p>While the nodes have different configs, an added node and a recording of the cluster get the configs of the
+     * node with the oldest release and the fewest changes. After an upgrade, {@code reset()} fails if
+     * {@code metadata.version} cannot be lowered again, and the next test gets a new cluster in place of the shared
+     * one.
+     *
      * @param configs broker configs by Kafka's names; all others keep their values. {@code tidemark.kafka.release} upgrades
      *     or downgrades the node
      * @throws IllegalArgumentException if a config is unknown or invalid, if it cannot change, as ids, listeners and

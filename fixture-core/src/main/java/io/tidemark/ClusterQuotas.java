@@ -16,6 +16,10 @@ import java.util.function.Consumer;
  * }</pre>
  *
  * <p>Clients without a login are the user {@code ANONYMOUS}.
+ *
+ * <p>A broker measures the rates of bytes and requests over ten seconds. It has one thread, so a
+ * {@code request_percentage} of 100 allows a client all the time of that broker. In a quota on connections, which
+ * {@code Admin.alterClientQuotas} sets, a host name can stand in place of its IP address.
  */
 @ApiStatus.Stable
 public final class ClusterQuotas {

@@ -49,6 +49,14 @@ import org.slf4j.LoggerFactory;
  *   <li><b>Connectors continue</b> when you start workers with the same {@code group.id} and internal topics. The recording does not
  *       contain their secrets, so a warning names each connector that you must configure again. Another warning names the secret configs
  *       of nodes that were left out. You can give these to the builder in {@code open(at, start)}.
+ *   <li>Records above the high watermark are left out, and records that {@code deleteRecords} has only hidden are
+ *       visible again.
+ *   <li>An open transaction has the rest of its timeout. One that was being committed or aborted is completed.
+ *   <li>The recorded members of groups stay until their sessions expire.
+ *   <li>A recording has at least the last 8,192 changes of each partition's high watermark, or fewer if those of all
+ *       partitions together reach 4 MiB. It cannot be opened at an earlier instant.
+ *   <li>A file is refused if one of its entries is too large. The limits are 1/4 of the heap for a log, 1/32 of the
+ *       heap for the checksums, 4 MiB for the properties, and 1 MiB for high watermarks.
  *   <li>In a file without checksums, a log that was cut exactly between two batches looks like a shorter log.
  *   <li><b>Times</b> have a resolution of one millisecond. With nodes in processes or containers, a record counts from the moment at
  *       which the test's JVM hears of it. Changes of topics and leaders have the time of the controller, so they are at the wrong

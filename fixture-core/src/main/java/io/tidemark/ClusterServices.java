@@ -171,7 +171,7 @@ public final class ClusterServices {
         return text.toString();
     }
 
-    /** Runs a heal, a reset or a step of a {@link FaultPlayer}. If there is a player, they run one at a time. */
+    /** Runs a heal, a reset or an action of a {@link FaultPlayer}. If there is a player, they run one at a time. */
     void inTurn(Runnable task) {
         if (running.stream().noneMatch(ClusterServices::isPlaying)) {
             task.run();

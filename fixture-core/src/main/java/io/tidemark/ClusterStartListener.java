@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 
 /**
- * A service that learns of each cluster in a test run with manners, incidents or near misses, whoever starts it.
+ * A service that learns of each cluster in a test run with habits, incidents or near misses, whoever starts it.
  *
  * <pre>{@code
  * ClusterStartListener listener = cluster -> running.add(cluster);

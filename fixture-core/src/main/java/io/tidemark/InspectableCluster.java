@@ -423,7 +423,9 @@ public abstract sealed class InspectableCluster permits Cluster {
 
     /**
      * Returns the metrics that the clients with a {@code client.id} have pushed to the brokers (KIP-714): by name, the
-     * newest value of each. An application's client pushes the metrics for which there is a subscription.
+     * newest value of each, or for a counter the sum of all that was pushed. From kafka-clients 3.7 on, a client of the
+     * application pushes the metrics for which there is a subscription, and pushes once more when it is closed. The
+     * clients that Tidemark creates for a test push only with {@code enable.metrics.push=true}.
      *
      * <pre>{@code
      * double sent = cluster.clientMetrics("orders-app").get("org.apache.kafka.producer.record.send.total");

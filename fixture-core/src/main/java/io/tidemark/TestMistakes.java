@@ -125,7 +125,7 @@ public final class TestMistakes implements Supplier<Consumer<Mistake>> {
                 suspicion.tests.contains(test) && suspicion.tests.stream().allMatch(Test::hasEnded));
     }
 
-    /** Withdraws what has proved harmless, because the reset removes the proof. */
+    /** Drops the suspected mistakes whose check passes now, because the reset deletes the state that it reads. */
     void beforeReset() {
         all().stream().filter(suspicion -> suspicion.check.get().isEmpty()).forEach(this::withdraw);
     }

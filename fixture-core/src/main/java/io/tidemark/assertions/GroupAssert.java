@@ -135,6 +135,8 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
      * Verifies the generation, which rises with each rebalance. After the first member has joined,
      * {@code hasGeneration(1)} passes and {@code hasGeneration(0)} fails. With {@link #eventually()}, fails early if
      * the generation is already higher.
+     *
+     * <p>With the consumer protocol (KIP-848), it verifies the group epoch.
      */
     public GroupAssert hasGeneration(int generation) {
         isNotNull();
@@ -304,6 +306,8 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
      *
      * <p>Tidemark keeps the last 2,000 deliveries and acknowledgements of each member, each of which may cover many records. The assertion
      * fails for an older record, and says so.
+     *
+     * <p>In implicit mode, a consumer accepts its records only at its next poll or commit.
      */
     public GroupAssert hasAccepted(String topic, int partition, long offset) {
         return checkAcknowledgement(new SharedRecord(actual, topic, partition, offset), ShareStep.Type.ACCEPTED);
@@ -328,7 +332,7 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
         return check(record.subject(), record.acknowledgedAs(type));
     }
 
-    /** Refuses a verdict on records of which Apache Kafka tells nothing until a member has finished or released them. */
+    /** Refuses the assertion on a backend that does not show acquired records, such as Apache Kafka. */
     private void requireLocks() {
         isNotNull();
         require(Capability.SHARE_LOCKS);
@@ -395,7 +399,7 @@ public final class GroupAssert extends WaitingAssert<GroupAssert, GroupHandle> {
         }
     }
 
-    /** Tries a claim without reading the whole group, because a test may check each of many partitions. A miss decides nothing. */
+    /** Tries an assertion without reading the whole group, which is slow with many partitions. False means unknown. */
     private boolean passesByOnePartition(BooleanSupplier holds) {
         isNotNull();
         if (patience() != null && !(patience() instanceof Eventually)) {

@@ -20,7 +20,7 @@ import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
-/** Checks a bound for the longest stall of a topic, a partition or a group. */
+/** Checks a bound for the longest time without progress of a topic, a partition or a group. */
 final class StallClaim<A extends WaitingAssert<A, ?>> {
     /** Each look reads whole logs. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -29,14 +29,15 @@ final class StallClaim<A extends WaitingAssert<A, ?>> {
     private final Cluster cluster;
     private final Duration max;
 
-    /** True if a stall that is over has failed the claim. */
+    /** True if the assertion has failed for a time without progress that is already over. */
     private boolean isPast;
 
     StallClaim(A chain, Duration max) {
         chain.require(Capability.RECORD);
         if (max.compareTo(Duration.ofMillis(1)) <= 0) {
             chain.onUse.run();
-            throw new IllegalArgumentException("Cannot bound a stall by [" + max + "]: use more than 1 ms");
+            throw new IllegalArgumentException(
+                    "Cannot bound the time without progress by [" + max + "]: use more than 1 ms");
         }
         this.chain = chain;
         this.cluster = chain.cluster();
@@ -59,7 +60,7 @@ final class StallClaim<A extends WaitingAssert<A, ?>> {
                 lag -> lag.state().type().equals(GroupState.SHARE)
                         ? new Never(
                                 "not measured",
-                                "a share group has no committed offsets; bound the stall of its output instead")
+                                "a share group has no committed offsets; assert on the progress of its output instead")
                         : search().ofGroup(lag.state().groupId(), lag.by().keySet())
                                 .map(found -> judged(found, ""))
                                 .orElse(new NotYet("not measured, as the group has committed no record in this test: "
@@ -70,7 +71,7 @@ final class StallClaim<A extends WaitingAssert<A, ?>> {
         return chain.check(
                 subject,
                 new Expectation<>(
-                                "longest stall",
+                                "longest time without progress",
                                 "at most " + Deadline.capped(max).toMillis() + " ms",
                                 check)
                         .reporting(state -> isPast ? new Mismatch.Past(subject.topic()) : null),
@@ -100,7 +101,7 @@ final class StallClaim<A extends WaitingAssert<A, ?>> {
         if (!found.incomplete().isEmpty()) {
             return new Never(
                     "unknown, at most " + actual,
-                    "records that could show a shorter stall were compacted, deleted or lost in " + found.incomplete());
+                    "records that could show a shorter time were compacted, deleted or lost in " + found.incomplete());
         }
         if (stall.lengthNanos() - found.resolutionNanos() <= maxNanos) {
             return new Never(
@@ -108,6 +109,6 @@ final class StallClaim<A extends WaitingAssert<A, ?>> {
                     "that is too close to the bound, as the times are kept to "
                             + TimeUnit.NANOSECONDS.toMillis(found.resolutionNanos()) + " ms");
         }
-        return new Never(actual, "the stall has happened");
+        return new Never(actual, "that time has already passed");
     }
 }

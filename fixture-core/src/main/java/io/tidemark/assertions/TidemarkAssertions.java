@@ -47,6 +47,8 @@ import io.tidemark.broker.types.ApiStatus;
  *   <li>If the work does not finish in 10 seconds, and no fault explains that, the read adds a warning to the timeline. Assertions on
  *       values, counts and lag fail.
  * </ul>
+ *
+ * <p>{@code cluster.partitionsNow()} and {@code cluster.describe()} do not wait for work that is under way.
  */
 @ApiStatus.Stable
 public final class TidemarkAssertions {

@@ -60,7 +60,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
     private final RecordSelection selection;
     private final @Nullable AwaitedInput input;
 
-    /** Tells for each claim on records that the chain has passed whether it needs a record. */
+    /** For each assertion on records that has passed in this chain, whether it would fail for an empty topic. */
     private final List<BooleanSupplier> earlierNeeds = new ArrayList<>();
 
     TopicAssert(TopicHandle topic, RecordSelection selection, @Nullable Patience patience) {
@@ -98,8 +98,12 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      *
      * <p>The proof is that there is input, that a group reads it, that the groups have received and committed it, and that all
      * sends have arrived. The same holds for each topic that was written since the input, because it may be an intermediate one;
-     * {@link #byGroups} narrows that. Without that proof, the assertion fails after 20
-     * seconds, and says who has not finished what. {@link #eventually(Duration)} only changes that limit.
+     * {@link #byGroups} narrows that. A consumer that was removed from its group must have polled again, committed or
+     * closed. No producer may hold a record, and no refused write or open transaction may be pending in the output or
+     * an intermediate topic. With {@link #sinceTestBegan()}, some of the input must be from this test.
+     *
+     * <p>Without that proof, the assertion fails after 20 seconds, and says who has not finished what.
+     * {@link #eventually(Duration)} only changes that limit.
      *
      * <p>It cannot see work after the commit, for example in the application's own threads, in a timer or through an outbox.
      * Nor can it know of a second group that has not joined yet. Sends are seen in the JMX metrics of producers, so the
@@ -383,6 +387,9 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      *   <li>An unsigned number of Protobuf: stored as {@code -1}, meaning {@code 4294967295}.
      *   <li>A field of Protobuf that has its default value: left out, meaning {@code 0}, {@code ""} or {@code []}.
      * </ul>
+     *
+     * <p>A field of the type {@code Object} or {@code JsonNode} gets the stored form, and so do assertions on text such
+     * as {@code hasValues}. For {@code java.time}, Jackson 2 needs {@code jackson-datatype-jsr310} on the class path.
      */
     public <K, V> RecordsAssert<K, V> records(Class<K> key, Class<V> value) {
         isNotNull();
@@ -511,12 +518,12 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
      *   <li>The time begins with the first such record or the first fault of the test, whichever is earlier, so the start of an
      *       application does not count. It is real time, which {@linkplain io.tidemark.ClusterClock#advance advancing the clock} does not
      *       change.
-     *   <li>A stall that is still going on counts with its length so far.
-     *   <li>A record in any partition ends a stall. To bound a single partition, assert on that.
+     *   <li>A gap that is still going on counts with its length so far.
+     *   <li>A record in any partition ends a gap. To bound a single partition, assert on that.
      *   <li>It waits for leaders and a first record, for at most 20 seconds or the limit of {@link #eventually(Duration)}. It fails
      *       without them, because nothing could be measured.
      *   <li>It also fails if the history cannot show that the bound was kept: records that decide it were removed from the log, or the
-     *       longest stall is too close to the bound. Times are exact to about a thousandth of the length of the load, unless many
+     *       longest gap is too close to the bound. Times are exact to about a thousandth of the length of the load, unless many
      *       partitions are busy.
      * </ul>
      *
@@ -535,7 +542,7 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
         isNotNull();
         if (selection.isByContent() || selection.isolation() == Isolation.READ_UNCOMMITTED) {
             onUse.run();
-            throw new IllegalStateException("Assertions on offsets and stalls cover the whole topic " + actual.name()
+            throw new IllegalStateException("Assertions on offsets and progress cover the whole topic " + actual.name()
                     + ". Remove withKey(...), withHeader(...) and readUncommitted() before them");
         }
         return new LoadClaims<>(this, partitions());
@@ -648,7 +655,10 @@ public final class TopicAssert extends WaitingAssert<TopicAssert, TopicHandle> i
         return actual;
     }
 
-    /** Returns the chosen stories for the message of a failure. Tells nothing about a part of the records, because they could be about the others. */
+    /**
+     * Returns what has happened to the records, for the message of a failure. Returns nothing if the chain selects
+     * only some records, because the explanation could be about the others.
+     */
     String told(Function<RecordStories, List<String>> telling) {
         try {
             if (actual.cluster().isClosed() || selection.isPartial()) {

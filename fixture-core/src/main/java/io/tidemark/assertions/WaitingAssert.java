@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * assertThat(cluster.group("billing")).throughout(Duration.ofSeconds(2)).hasState("Stable");
  * }</pre>
  *
+ * <p>A chain that ends with {@code eventually()}, {@code throughout} or {@code whenProcessed} checks nothing, so it
+ * fails the test at its end.
+ *
  * @param <A> the type of the assertions
  * @param <T> the type of the object that is checked
  */
@@ -40,7 +43,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
     /** True if the message of the current failure names a cause. */
     boolean hasToldCause;
 
-    /** Withdraws the mistake that no assertion has followed the last wait of this chain. */
+    /** Notes that an assertion has followed the last wait of this chain, so that the test does not fail for it. */
     Runnable onUse = () -> {};
 
     WaitingAssert(T actual, Class<A> type, @Nullable Patience patience) {
@@ -135,7 +138,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
 
     abstract Cluster cluster();
 
-    /** Returns the same assertions on the same object, with another patience. */
+    /** Returns the same assertions on the same object, with another way to wait. */
     abstract A waiting(@Nullable Patience patience);
 
     @Nullable
@@ -143,7 +146,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
         return patience;
     }
 
-    /** Returns the patience for an assertion that waits also without {@link #eventually()}. */
+    /** Returns the way to wait for an assertion that waits also without {@link #eventually()}. */
     Patience patienceOrDefault() {
         return patience == null ? new Eventually(PATIENCE) : patience;
     }
@@ -196,7 +199,7 @@ public abstract class WaitingAssert<A extends WaitingAssert<A, T>, T> extends Re
         }
     }
 
-    /** Throws an exception if the backend lacks a feature. The refused call is then the mistake, and not the wait before it. */
+    /** Throws an exception if the backend lacks a feature. The wait before the call is then not reported as unused. */
     void require(Capability capability) {
         try {
             cluster().require(capability);

@@ -19,7 +19,7 @@ public enum FaultKind {
     ERROR,
     /** A database or another service fails for up to 10 seconds, which is longer than most bounded retries last. */
     OUTAGE,
-    /** The application is shut down with records in hand, a member joins its group, or it stalls and loses its partitions. */
+    /** The application is shut down during its work, a member joins its group, or it is stuck and loses its partitions. */
     REBALANCE;
 
     /** Returns the word of the report and of the setting {@code tidemark.replay.faults}, such as {@code crash}. */

@@ -48,6 +48,10 @@ public enum Security {
     /**
      * SASL/OAUTHBEARER with signed tokens, which clients request from an OAuth server of the cluster with their name and
      * password.
+     *
+     * <p>Brokers check a token as Kafka's validator does, except for the departures that the manual lists. A token
+     * without a {@code kid} is checked only with the first key of the key set that fits its algorithm. A blank or
+     * repeated scope makes a token invalid. A key of an unknown type or curve is ignored with a warning.
      */
     OAUTHBEARER_SIGNED(SecurityProtocol.SASL_PLAINTEXT, "OAUTHBEARER"),
 

@@ -130,7 +130,7 @@ public sealed interface EventDetail {
      */
     record Unused(String partition) implements EventDetail {}
 
-    /** What a finding says about the failure of a test. Only evidence has these events. */
+    /** What an observation says about the failure of a test. Only evidence has these events. */
     enum Finding implements EventDetail {
         /** A record or a client has come to harm. */
         CAUSE,

@@ -28,6 +28,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * This covers the clients that the application creates itself. The test's class is loaded there again, so its
  * {@code @BeforeAll} methods run once more for each such test. These tests share the clock, so they run one at a time.
  *
+ * <p>Each test begins at the time of the system. Tidemark's own tests cover {@code delivery.timeout.ms},
+ * {@code max.block.ms}, {@code default.api.timeout.ms}, {@code max.poll.interval.ms}, {@code auto.commit.interval.ms},
+ * {@code metadata.max.age.ms} and {@code retry.backoff.ms}.
+ *
  * @see io.tidemark.ClusterClock#withClients()
  */
 @Documented

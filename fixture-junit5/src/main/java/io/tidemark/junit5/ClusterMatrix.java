@@ -95,6 +95,9 @@ public @interface ClusterMatrix {
     /**
      * The group protocols of injected consumers. By default the client's own default. The test fails if the brokers or
      * the clients do not support the protocol.
+     *
+     * <p>With the consumer protocol, Tidemark leaves out the settings that a consumer then refuses, such as
+     * {@code session.timeout.ms}.
      */
     GroupProtocol[] protocols() default {};
 

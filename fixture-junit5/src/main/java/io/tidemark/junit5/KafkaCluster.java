@@ -46,6 +46,26 @@ import org.junit.jupiter.api.extension.ExtendWith;
  *
  * <p>Several clusters in one place each need a {@link #name()}, which {@link FromCluster} refers to. The annotation can
  * also be used as a meta-annotation. {@link ClusterExtension} configures a cluster in code instead.
+ *
+ * <p>If an assertion fails in the callback of an injected producer, the test fails at its end. Kafka only logs other
+ * exceptions of a callback.
+ *
+ * <h2>In a Spring test</h2>
+ *
+ * <p>With {@code tidemark-fixture-spring}, the cluster lives as long as the application context, and is closed after
+ * its beans. If a class has restarted brokers with other configs, its context and its cluster are closed instead of
+ * being used again.
+ *
+ * <p>Placeholders such as <code>${shop.partitions:4}</code> work in {@link #config()}, in {@link Topic}, in
+ * {@link Group} and in the resources of {@link Allow}. They can use {@code application.properties} and the properties
+ * in the annotations of the test. The other way round, a property of the test can take the address from the placeholder
+ * <code>${spring.kafka.bootstrap-servers}</code>.
+ *
+ * <p>Without that module, pass the address to the application with {@link #systemProperty()} or
+ * {@code @DynamicPropertySource}. If the class has the lifecycle {@code PER_CLASS}, put this annotation above
+ * {@code @SpringBootTest}. The cluster then ends with its test class, so Tidemark closes the context too. The
+ * application therefore starts again for each class, even with {@link #shared()}, and for each nested class that has
+ * its own system property. Setups that cannot work without the module fail at once, and say so.
  */
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.FIELD, ElementType.PARAMETER, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
@@ -109,7 +129,13 @@ public @interface KafkaCluster {
     /** The users who can log in. Injected clients log in as the first one. The default is one user, {@code test}. */
     User[] users() default {};
 
-    /** The racks of the brokers, assigned round robin. */
+    /**
+     * The racks of the brokers, assigned round robin.
+     *
+     * <p>To let consumers fetch from the replica in their own rack (KIP-392), set the config
+     * {@code replica.selector.class=org.apache.kafka.common.replica.RackAwareReplicaSelector}, and give them a
+     * {@code client.rack}.
+     */
     String[] racks() default {};
 
     /** The topics to create. Before the first test, each partition has its preferred leader and its full ISR. */
@@ -142,6 +168,9 @@ public @interface KafkaCluster {
     /**
      * Broker configs, each as {@code name=value}, with Kafka's names. They override {@link FixtureDefaults}. In a Spring test,
      * they may have placeholders: {@code ${...}}. With {@code tidemark.brokers.stopped=1}, broker 1 is down at the start.
+     *
+     * <p>Such a broker is down again after each {@link Cluster#reset()}. If the stopped brokers are also controllers,
+     * and no majority of the controllers is left, stopping a broker takes 10 seconds.
      */
     String[] config() default {};
 
@@ -155,6 +184,9 @@ public @interface KafkaCluster {
     /**
      * Whether the cluster may be reused. After this test or class, the next one that declares an equal cluster gets the
      * same one after a {@link Cluster#reset()}, which is faster than a new start.
+     *
+     * <p>A cluster with a fixed port is never reused. Neither is one with delegation tokens, because Kafka cannot
+     * remove the tokens of other users.
      */
     boolean shared() default false;
 
