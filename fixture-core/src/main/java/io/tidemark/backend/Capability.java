@@ -12,17 +12,26 @@ import io.tidemark.broker.types.ApiStatus;
  */
 @ApiStatus.Stable
 public enum Capability {
-    /** Kill a node at once, in the middle of its work, as {@code kill -9} does. */
+    /**
+     * Kill a node at once, in the middle of its work, as {@code kill -9} does. Apache Kafka's controllers notice that
+     * only when the broker's session ends, after 3 s with Tidemark's settings, and the kill waits for that.
+     */
     KILL,
-    /** Shut a node down cleanly. */
+    /**
+     * Shut a node down cleanly. A process runs its shutdown hooks. Windows has no SIGTERM, so there Tidemark adds a
+     * small Java agent to each process, which ends it.
+     */
     STOP,
     /** Restart a killed or stopped node with the same address and data. */
     RESTART,
-    /** Pause a node with its sockets open, as SIGSTOP does, and resume it. */
+    /** Pause a node with its sockets open, as SIGSTOP does, and resume it. A process cannot be paused on Windows. */
     PAUSE,
     /** Read the internal state of a node: offsets, epochs and its metadata. */
     INSPECT,
-    /** Read the files of a node: its segments, its metadata log and the internal topics. */
+    /**
+     * Read the files of a node: its segments, its metadata log and the internal topics. Nodes in containers have this
+     * only if the engine can see the folder of the cluster.
+     */
     FILES,
     /** Change the cluster itself: add and remove nodes, move leaders, disturb groups, change users and ACLs. */
     MANAGE,
@@ -36,11 +45,23 @@ public enum Capability {
     SHARE_LOCKS,
     /** Append records of a transaction that no coordinator knows. */
     ORPHAN_TRANSACTIONS,
-    /** Simulate a power loss: the node stops at once, and part of the data that it has not forced to disk is lost. */
+    /**
+     * Simulate a power loss: the node stops at once, and part of the data that it has not forced to disk is lost.
+     *
+     * <p>A node in a process loses only what it has written since its last start. For Apache Kafka, Tidemark cuts each
+     * log at a random position after the last offset that Kafka has forced to disk. Kafka does not report its flushes,
+     * so a log that {@code flush.messages} or {@code flush.ms} may have flushed loses nothing.
+     */
     LOSE_POWER,
-    /** Make the disk of a node fail, full or slow. */
+    /**
+     * Make the disk of a node fail, full or slow. After {@code fullAfter(bytes)}, the disk of a node in the test's JVM
+     * stays full at a restart, but a restarted process can write that many bytes again.
+     */
     DISK_FAULTS,
-    /** Cause faults on requests to a node and on their answers. */
+    /**
+     * Cause faults on requests to a node and on their answers. For Apache Kafka, a proxy in front of each node injects
+     * them, so they do not work with TLS.
+     */
     REQUEST_FAULTS,
     /** Advance the clock of all nodes. */
     ADVANCE_CLOCK,

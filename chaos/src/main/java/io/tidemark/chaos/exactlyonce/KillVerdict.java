@@ -18,6 +18,10 @@ import java.util.stream.Stream;
  * verdict.assertHolds();
  * assertThat(verdict.findings()).isEmpty();
  * }</pre>
+ *
+ * <p>On a cluster that the test starts itself, {@code close()} throws for a verdict that nobody has looked at, unless
+ * the method that closes the cluster returns the verdict, or a record with it. The same holds for the verdict of
+ * {@code ExactlyOnce}.
  */
 @ApiStatus.Stable
 public final class KillVerdict {
@@ -62,8 +66,8 @@ public final class KillVerdict {
     }
 
     /**
-     * Fails if the test has failed after a kill. It also fails if the time limit has left out a kill, if a kind of fault could never be
-     * injected, or if no kill could cut the output.
+     * Fails if the test has failed after a kill. It also fails if the time limit has left out a kill, if a kind of
+     * fault could never be injected, or if no kill could cut the output.
      *
      * @throws AssertionError with a message that contains {@link #report()}
      */

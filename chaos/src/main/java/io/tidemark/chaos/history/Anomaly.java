@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param kind the kind of anomaly
  * @param where the partition, for example {@code orders-0}, or the transactions
- * @param evidence what was sent and polled, with the numbers of the steps
+ * @param evidence what was sent and polled, with the numbers of the events
  * @param allowedBy the reason why the anomaly is allowed; null for a fault
  */
 @ApiStatus.Stable

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A recorded history of sends, polls and transactions. A process is one application with all its producers and
- * consumers. Partitions have names such as {@code orders-0}. Steps are numbered in one order across all processes.
+ * consumers. Partitions have names such as {@code orders-0}. Each call and each answer has a number, in one order
+ * across all processes. Methods such as {@code step()} return that number, and messages call it an <i>event</i>.
  * Immutable.
  *
  * <pre>{@code

@@ -23,6 +23,10 @@ import java.util.List;
  * HistoryVerdict verdict = new HistoryChecker().check(recorder.history());
  * verdict.assertHolds();
  * }</pre>
+ *
+ * <p>The checker reports a cycle through each transaction that lies on one. Its searches follow at most a million
+ * dependencies, plus 20 for each dependency in the history. After that, it reports one cycle for each set of
+ * transactions that all depend on each other.
  */
 @ApiStatus.Stable
 public final class HistoryChecker {

@@ -38,6 +38,9 @@ import org.jspecify.annotations.Nullable;
  * recorder.readToEnd("auditor", consumer, IsolationLevel.READ_COMMITTED, "orders", Duration.ofSeconds(20));
  * new HistoryChecker().check(recorder.history()).assertHolds();
  * }</pre>
+ *
+ * <p>The recorder keeps the key and the value of each send and of each polled record in memory, as text and without a
+ * limit.
  */
 @ApiStatus.Stable
 public final class HistoryRecorder {

@@ -62,8 +62,8 @@ record OrderChecks(HistoryIndex index, AllowedAnomalies allowances, List<Anomaly
                 anomalies.add(new Anomaly(
                         isInternal ? Kind.INTERNAL_NONMONOTONIC_SEND : Kind.NONMONOTONIC_SEND,
                         HistoryIndex.partitionOf(send),
-                        send.process() + " sent [" + before.value() + "] (step " + before.step() + ", offset "
-                                + before.offset() + ") before [" + send.value() + "] (step " + send.step()
+                        send.process() + " sent [" + before.value() + "] (event " + before.step() + ", offset "
+                                + before.offset() + ") before [" + send.value() + "] (event " + send.step()
                                 + ", offset " + send.offset() + ")",
                         null));
             }
@@ -96,8 +96,8 @@ record OrderChecks(HistoryIndex index, AllowedAnomalies allowances, List<Anomaly
     private void checkGoesOn(Poll poll, Seen seen, Last last, long transaction) {
         boolean isInternal = last.step() == poll.step()
                 || (transaction != History.NO_TRANSACTION && transaction == last.transaction());
-        String went = poll.lane() + " went from offset " + last.offset() + " (step " + last.step() + ") to "
-                + seen.offset() + " (step " + poll.step() + ")";
+        String went = poll.lane() + " went from offset " + last.offset() + " (event " + last.step() + ") to "
+                + seen.offset() + " (event " + poll.step() + ")";
         if (seen.offset() <= last.offset()) {
             anomalies.add(new Anomaly(
                     isInternal ? Kind.INTERNAL_NONMONOTONIC_POLL : Kind.NONMONOTONIC_POLL,

@@ -52,7 +52,7 @@ final class ReadChecks {
         Transaction transaction = index.transactionOf(send);
         String allowedBy = allowedBy(poll, send);
         if (transaction == null) {
-            String why = "but its send failed (step " + send.answerStep() + "): " + send.why();
+            String why = "but its send failed (event " + send.answerStep() + "): " + send.why();
             add(Kind.ABORTED_READ, poll, seen, why, allowedBy);
             return;
         }
@@ -62,13 +62,13 @@ final class ReadChecks {
                     Kind.ABORTED_READ,
                     poll,
                     seen,
-                    subject + " was aborted (step " + transaction.endStep() + ")",
+                    subject + " was aborted (event " + transaction.endStep() + ")",
                     allowedBy);
         } else {
             String own = transaction.process().equals(poll.process()) ? ", its own," : "";
             String commit = transaction.commitStep() == History.UNKNOWN
                     ? " was never committed"
-                    : " was committed only later (step " + transaction.commitStep() + ")";
+                    : " was committed only later (event " + transaction.commitStep() + ")";
             add(Kind.PRECOMMITTED_READ, poll, seen, subject + own + commit, allowedBy);
         }
     }
@@ -88,7 +88,7 @@ final class ReadChecks {
             anomalies.add(new Anomaly(
                     kind,
                     seen.partition(),
-                    poll.lane() + " saw [" + seen.value() + "] at offset " + seen.offset() + " (step " + poll.step()
+                    poll.lane() + " saw [" + seen.value() + "] at offset " + seen.offset() + " (event " + poll.step()
                             + "), " + why,
                     allowedBy));
         }

@@ -38,7 +38,7 @@ record WriteChecks(HistoryIndex index, AllowedAnomalies allowances, List<Anomaly
         }
         String partition = HistoryIndex.partitionOf(send);
         String written = "[" + send.value() + "] of " + send.process() + " was acknowledged at offset " + send.offset()
-                + " (step " + send.answerStep() + ")";
+                + " (event " + send.answerStep() + ")";
         Span span = index.passedOver(partition, send.offset());
         LogEnd end = index.endOf(partition);
         if (span != null) {

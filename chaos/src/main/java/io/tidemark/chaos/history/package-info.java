@@ -7,8 +7,8 @@
  * history to a {@link io.tidemark.chaos.history.HistoryVerdict}.
  *
  * <p>Every value must be sent only once, because it identifies its write. A write whose outcome the client does not
- * know is indeterminate and never an anomaly. Steps are numbered in one order across all threads: a send at its call, a
- * poll at its return. The recorder is thread-safe; everything else is immutable.
+ * know is indeterminate and never an anomaly. Events are numbered in one order across all threads: a send at its call,
+ * a poll at its return. The recorder is thread-safe; everything else is immutable.
  *
  * <h2>Implementation</h2>
  *

@@ -30,14 +30,18 @@ import org.testcontainers.utility.DockerImageName;
 
 /**
  * A cluster of one node in one container, for tests that only need a Kafka address. It has all settings of a
- * {@link GenericContainer}, for example {@link #withReuse} and {@link #withLogConsumer}. For several brokers and for faults,
- * use {@link TidemarkContainerCluster}.
+ * {@link GenericContainer}, for example {@link #withReuse} and {@link #withLogConsumer}. For several brokers and for
+ * faults, use {@link TidemarkContainerCluster}.
  *
  * <pre>{@code
  * TidemarkContainer kafka = new TidemarkContainer().withReuse(true);
  * kafka.start();
  * settings.put("bootstrap.servers", kafka.getBootstrapServers());
  * }</pre>
+ *
+ * <p>With {@code withReuse(true)}, the next test run uses the same container if the jars are the same. Clients connect
+ * to {@code getHost()} and a mapped port. If that host is a loopback address, the port is published only on the
+ * loopback address. For assertions, connect to it with {@code Cluster.builder().bootstrapServers(address)}.
  */
 @ApiStatus.Stable
 public final class TidemarkContainer extends GenericContainer<TidemarkContainer> {

@@ -26,6 +26,31 @@ import org.testcontainers.lifecycle.Startable;
  *     kafka.cluster().broker(1).kill();
  * }
  * }</pre>
+ *
+ * <p>The rest of this comment also holds for the backends {@code containers} and {@code apache-kafka-containers}.
+ *
+ * <h2>Addresses</h2>
+ *
+ * <p>The test reaches the nodes at {@code 127.0.0.1}, and a node keeps its address when it restarts. If the engine is
+ * on another host, the JVM of the test forwards the connections, so a breakpoint that suspends the whole JVM suspends
+ * them too. Tidemark retries the first connection to a container for 30 s, because Colima forwards a port only some
+ * time after the start. If Testcontainers reports the wrong host, set {@code TESTCONTAINERS_HOST_OVERRIDE}.
+ *
+ * <h2>Files</h2>
+ *
+ * <p>At the start, Tidemark checks whether the engine can see the folder of the cluster. To skip the check, set
+ * {@code tidemark.containers.share.folder} to {@code always} or {@code never}. In a shared folder, the nodes run as its
+ * owner, or as root with a rootless engine. Otherwise they run as root, and keep their data in a volume:
+ *
+ * <ul>
+ *   <li>Kills, restarts, assertions on records, evidence, recordings, {@code saveTo} and {@code from} work. Tidemark
+ *       copies the files of a replica each time that the test reads its records.
+ *   <li>With {@code keepFiles}, the files are complete only when the cluster is closed.
+ *   <li>{@code logDirectory()}, the segments of a replica and {@code flipBit} are refused.
+ * </ul>
+ *
+ * <p>Besides the containers of its nodes, a cluster has a volume and a container that is never started. Their names
+ * begin with {@code tidemark-files-}, and closing the cluster removes them.
  */
 @ApiStatus.Stable
 public final class TidemarkContainerCluster implements Startable {
