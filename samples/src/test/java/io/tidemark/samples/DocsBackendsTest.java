@@ -11,9 +11,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares the page {@code docs/apache-kafka.md} with the message that it explains. */
+/** Compares the page {@code docs/backends.md} with the message that it explains. */
 class DocsBackendsTest {
-    private static final Path PAGE = Path.of("docs", "apache-kafka.md");
+    private static final Path PAGE = Path.of("docs", "backends.md");
 
     @TempDir
     private Path jars;
