@@ -4,7 +4,7 @@ import Slugger from 'github-slugger';
 import MarkdownIt from 'markdown-it';
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
-import { LIST, ROOT, address, groups, isCopied, linkedFile, links, markdown, reachableFiles, read } from './pages.js';
+import { LIST, ROOT, address, groups, isCopied, javadocPage, linkedFile, links, markdown, reachableFiles, read } from './pages.js';
 
 const relative = (path, from) => posix.relative(posix.dirname(address(from)), path);
 
@@ -53,7 +53,7 @@ export default function (config) {
     .replaceAll('<th></th>', '<td></td>'));
   config.addPassthroughCopy({ 'layout/site.css': 'site.css' });
 
-  // llms.txt is the list of pages, with links from the root to their Markdown.
+  // llms.txt is the list of pages, with links from the root to their Markdown, or to the Javadoc.
   config.on('eleventy.after', ({ directories: { output } }) => {
     const write = (path, text) => {
       mkdirSync(dirname(join(output, path)), { recursive: true });
@@ -61,7 +61,10 @@ export default function (config) {
     };
     files.filter(isCopied).forEach((file) => cpSync(join(ROOT, file), join(output, file)));
     files.filter((file) => file.endsWith('.md')).forEach((file) => write(file, read(file)));
-    write('llms.txt', read(LIST).replace(/(?<=]\()[^)#]+/g, (link) => linkedFile(LIST, link) ?? link));
+    write('llms.txt', read(LIST).replace(/(?<=]\()[^)#]+/g, (link) => {
+      const file = linkedFile(LIST, link);
+      return file ? javadocPage(file) ?? file : link;
+    }));
     write('llms-full.txt', order.map((page) => read(page.file)).join('\n'));
   });
 

@@ -19,11 +19,24 @@ export function read(file) {
 export const isCopied = (file) => /\.(png|svg|gif|jpg)$/.test(file);
 const isFolder = (file) => statSync(join(ROOT, file)).isDirectory();
 
-/** The groups of the list, each with its title and its pages. */
+/** The packages and single types that the table in versions.md lists as API. The script `javadoc` reads the same rows. */
+const API = new Set(read('samples/docs/versions.md').match(/^\| (packages|single types) \|.*/gm).join().match(/io\.tidemark[\w.]*/g));
+
+/** Returns the path of the Javadoc page for the source file of a type or package of the API, and null for any other file. */
+export function javadocPage(file) {
+  const [, folder, name] = /\/src\/main\/java\/(.+)\/([\w-]+)\.java$/.exec(file) ?? [];
+  const javaPackage = folder?.replaceAll('/', '.');
+  if (name === 'package-info') return API.has(javaPackage) ? `api/${folder}/package-summary.html` : null;
+  if (!API.has(javaPackage) && !API.has(`${javaPackage}.${name}`)) return null;
+  const source = read(file);
+  return /^public /m.test(source) && !/^ \* @hidden/m.test(source) ? `api/${folder}/${name}.html` : null;
+}
+
+/** The groups of the list, each with its title and its pages. A section without pages, such as the glossary, is no group. */
 export const groups = read(LIST).split(/^## /m).slice(1).map((text) => ({
   title: text.split('\n')[0],
   pages: [...text.matchAll(/^- \[(.+?)]\((\S+)\):/gm)].map(([, title, link]) => ({ title, file: linkedFile(LIST, link) })),
-}));
+})).filter((group) => group.pages.length > 0);
 
 /** Returns the file that a link leads to, or null if it stays on the page or leaves the site. */
 export function linkedFile(from, link) {
@@ -35,10 +48,13 @@ export function linkedFile(from, link) {
   return file;
 }
 
-/** Returns the path of a file in the site. No name begins with a dot, because many servers hide such files. */
+/**
+ * Returns the path of a file in the site. For the source of an API type, that is its Javadoc.
+ * No name begins with a dot, because many servers hide such files.
+ */
 export function address(file) {
   if (isCopied(file)) return file;
-  const path = file.endsWith('.md') ? file.replace(/README\.md$/, 'index.md').replace(/md$/, 'html') : `source/${file}.html`;
+  const path = file.endsWith('.md') ? file.replace(/README\.md$/, 'index.md').replace(/md$/, 'html') : javadocPage(file) ?? `source/${file}.html`;
   return path.replace(/(^|\/)\./g, '$1dot-');
 }
 
@@ -64,7 +80,7 @@ export function links(tokens) {
     .flatMap((token) => ['href', 'src'].filter((name) => token.attrGet(name)).map((name) => [token, name]));
 }
 
-/** Returns all files that can be reached from the README. */
+/** Returns all files that can be reached from the README, except those that the Javadoc shows. */
 export function reachableFiles(parser) {
   const files = new Set(['README.md', LIST]);
   for (const file of files) {
@@ -72,5 +88,5 @@ export function reachableFiles(parser) {
       files.add(linkedFile(file, token.attrGet(name)) ?? file);
     }
   }
-  return [...files];
+  return [...files].filter((file) => !javadocPage(file));
 }

@@ -12,20 +12,23 @@ export function forRelease(file, text, { version, site }) {
     'CHANGELOG.md': [
       [/A release is named by its date, and each has the Maven version `.+?`\./, `This site describes version ${version}. Below, a release is named by its date.`],
     ],
-    'samples/docs/dependencies.md': [
+    'samples/docs/versions.md': [
       [/Tidemark is not on Maven Central yet\.[^]+?(?=\n\n)/, `${introduction}In Gradle, add \`maven("${url}")\` to the \`repositories\`. This repository also has all earlier versions.`],
       [/(?<=write that version in place of )`.+?`/, `\`${version}\``],
       [/(?<=:tidemark-standalone:)[^:]+(?=:jar:all)/, version],
     ],
     'samples/docs/new-project.md': [
-      [/\[Install Tidemark].+/, `Install nothing: the builds below get Tidemark ${version} from [its Maven repository](dependencies.md#get-tidemark-from-a-repository).`],
+      [/\[Install Tidemark].+/, `Install nothing: the builds below get Tidemark ${version} from [its Maven repository](versions.md#get-tidemark-from-a-repository).`],
+    ],
+    'samples/docs/recipes.md': [
+      [/\[install Tidemark]\(.+?\), /, ''],
     ],
     'samples/docs/other-languages.md': [
       [/(?=These commands build it in a checkout)/, `[Download version ${version}](${site}/tidemark.jar), or build it. `],
     ],
-    'samples/docs/verdict-in-ci.md': [
+    'samples/docs/findings.md': [
       [/ +- uses: actions\/checkout@\S+\n +with:\n +repository: [^]+?\n\n/, ''],
-      [/The workflow builds Tidemark [^]+?(?=\n\n)/, 'Maven gets Tidemark from [the repository in your pom](dependencies.md#get-tidemark-from-a-repository).'],
+      [/The workflow builds Tidemark [^]+?(?=\n\n)/, 'Maven gets Tidemark from [the repository in your pom](versions.md#get-tidemark-from-a-repository).'],
     ],
   };
 

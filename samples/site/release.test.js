@@ -31,7 +31,7 @@ test('each coordinate of Tidemark has the version', () => {
 });
 
 test('the pages on installing name the repository', () => {
-  for (const path of ['index.html', 'README.md', 'llms-full.txt', 'samples/docs/dependencies.html']) {
+  for (const path of ['index.html', 'README.md', 'llms-full.txt', 'samples/docs/versions.html']) {
     assert.ok(textOf(path).includes(`<url>${REPOSITORY}</url>`), path);
   }
   assert.ok(read('samples/docs/other-languages.html').includes(`href="${RELEASE.site}/tidemark.jar"`));

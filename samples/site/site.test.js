@@ -43,7 +43,7 @@ async function openTab(screen) {
 
 test('the site has every page of the list, and the files of llms.txt', () => {
   const listed = groups.flatMap((group) => group.pages).map((page) => address(page.file));
-  const linked = [...read('llms.txt').matchAll(/]\((\S+?)\)/g)].map(([, link]) => link);
+  const linked = [...read('llms.txt').matchAll(/]\(([^\s)#]+)/g)].map(([, link]) => link);
 
   assert.ok(listed.length > 20);
   assert.deepEqual(groups.flatMap((group) => group.pages).filter((page) => !linked.includes(page.file)), []);
@@ -66,14 +66,25 @@ test('every link inside the site leads to a file and a heading', async () => {
   assert.equal(dead.join('\n'), '');
 });
 
+test('a link to the source of an API type leads to its Javadoc', async () => {
+  const tab = await openTab(SCREENS.desktop);
+  await tab.goto(`${BASE}samples/docs/first-test.html`);
+
+  await tab.locator('article').getByRole('link', { name: 'Evidence', exact: true }).click();
+
+  await tab.waitForURL(`${BASE}api/io/tidemark/evidence/Evidence.html`);
+  const shownAsSource = pages.flatMap((path) => /^source\/.*\/src\/main\/java\/(.+)\.java\.html$/.exec(path)?.[1] ?? []);
+  assert.deepEqual(shownAsSource.filter((type) => exists(`${BASE}api/${type}.html`)), []);
+});
+
 test('the search leads to a page', async () => {
   const tab = await openTab(SCREENS.phone);
-  await tab.goto(`${BASE}samples/docs/time.html`);
+  await tab.goto(`${BASE}samples/docs/clusters.html`);
 
   await tab.getByPlaceholder('Search').fill('kroxylicious');
-  await tab.locator('#search').getByRole('link', { name: 'Migrate to Tidemark' }).first().click();
+  await tab.locator('#search').getByRole('link', { name: 'Run an existing suite' }).first().click();
 
-  await tab.waitForURL(`${BASE}samples/docs/migrating.html*`);
+  await tab.waitForURL(`${BASE}samples/docs/existing-suite.html*`);
 });
 
 test('pages fit the screen and pass the rules of axe for WCAG 2.1 AA', async (t) => {
