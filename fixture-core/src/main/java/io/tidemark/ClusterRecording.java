@@ -69,12 +69,13 @@ public final class ClusterRecording {
 
     /**
      * The configs that an opened cluster does not get: security and plugins need more than the file has, and it has its own
-     * addresses and folders.
+     * addresses and folders. Early recordings also have three configs that no broker knows any more.
      */
-    private static final Pattern NOT_OPENED =
-            Pattern.compile("(listener|ssl|sasl|delegation|tidemark\\.plugin)\\..*|.*\\.(class\\.name|assignors)"
+    private static final Pattern NOT_OPENED = Pattern.compile(
+            "(listener|ssl|sasl|delegation|tidemark\\.plugin)\\..*|.*\\.(class\\.name|assignors)"
                     + "|port|(advertised\\.)?listeners|(node|broker|cluster)\\.id|process\\.roles|controller\\.listener\\.names"
-                    + "|(cordoned\\.|metadata\\.)?log\\.dirs?");
+                    + "|(cordoned\\.|metadata\\.)?log\\.dirs?"
+                    + "|tidemark\\.(max\\.pipelined\\.produce\\.requests|replica\\.fetch\\.in\\.memory\\.enable|socket\\.busy\\.poll\\.us)");
 
     private final Path file;
     private final Header header;

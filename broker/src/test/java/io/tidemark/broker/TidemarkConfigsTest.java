@@ -23,11 +23,8 @@ class TidemarkConfigsTest {
         "tidemark.kafka3.topic.configs.enable, false, true",
         "tidemark.log.eager.files.max.partitions, 0, 2147483647",
         "tidemark.log.segment.bytes, 14, 2147483647",
-        "tidemark.max.pipelined.produce.requests, 1, 5",
         "tidemark.plugin.any.name, 1, text",
-        "tidemark.replica.fetch.in.memory.enable, false, true",
-        "tidemark.share.auto.offset.reset, earliest, latest",
-        "tidemark.socket.busy.poll.us, 0, 1000"
+        "tidemark.share.auto.offset.reset, earliest, latest"
     })
     void configIsKnownAndTakesItsValues(String name, String first, String last) {
         assertThat(with(name, first).unknownNames()).isEmpty();

@@ -55,10 +55,7 @@ final class InternalKeys {
             "tidemark.kafka3.topic.configs.enable",
             "tidemark.log.eager.files.max.partitions",
             "tidemark.log.segment.bytes",
-            "tidemark.max.pipelined.produce.requests",
-            "tidemark.replica.fetch.in.memory.enable",
             "tidemark.share.auto.offset.reset",
-            "tidemark.socket.busy.poll.us",
             "unclean.leader.election.interval.ms",
             "unstable.api.versions.enable",
             "unstable.feature.versions.enable")));

@@ -1,7 +1,6 @@
 package io.tidemark.broker.config;
 
 import static io.tidemark.broker.config.ConfigRule.atLeast;
-import static io.tidemark.broker.config.ConfigRule.between;
 import static io.tidemark.broker.config.ConfigRule.notEmpty;
 import static io.tidemark.broker.config.ConfigRule.oneOf;
 import static io.tidemark.broker.config.ConfigType.BOOLEAN;
@@ -67,12 +66,6 @@ final class NodeKeys {
                         "4.2",
                         "4.3",
                         BrokerConfigs.OWN_RELEASE));
-        keys.add("tidemark.max.pipelined.produce.requests", INT, "1", between(1, 5))
-                .with(new ConfigEffect.None("a connection has one request in progress, as in Kafka"));
-        keys.add("tidemark.replica.fetch.in.memory.enable", BOOLEAN, "false")
-                .with(new ConfigEffect.None("followers always fetch over sockets"));
-        keys.add("tidemark.socket.busy.poll.us", INT, "0", between(0, 1_000))
-                .with(new ConfigEffect.None("a node does not poll its sockets"));
         keys.add("queued.max.requests", INT, "500", atLeast(1))
                 .with(new ConfigEffect.None("requests are handled as soon as they are read, without a queue"));
         keys.add(BrokerConfigs.QUOTA_WINDOW_NUM, INT, "11", atLeast(1));
