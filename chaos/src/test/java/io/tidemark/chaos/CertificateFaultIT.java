@@ -39,7 +39,6 @@ class CertificateFaultIT {
                         .security(Security.MUTUAL_TLS)
                         .start();
                 Chaos chaos = Chaos.on(cluster)) {
-            // docs: certificates
             chaos.certificates().expire();
             assertThatThrownBy(() -> connect(cluster)).hasCauseInstanceOf(SslAuthenticationException.class);
             chaos.heal();
@@ -47,7 +46,6 @@ class CertificateFaultIT {
 
             chaos.certificates().distrust();
             assertThatThrownBy(() -> connect(cluster)).hasCauseInstanceOf(SslAuthenticationException.class);
-            // docs: end
             assertThat(Evidence.of(cluster, "test", null).findings())
                     .contains("Brokers have a certificate that no client trusts")
                     .contains("A client at 127.0.0.1 may not connect to SSL: the TLS handshake has failed");
@@ -84,13 +82,11 @@ class CertificateFaultIT {
                 Chaos chaos = Chaos.on(cluster)) {
             connect(cluster);
 
-            // docs: tokens
             chaos.tokens().refuse();
             Map<String, Object> settings = new HashMap<>(cluster.clientConfig());
             settings.put("sasl.login.retry.backoff.ms", "10");
             settings.put("sasl.login.retry.backoff.max.ms", "50");
             assertThatThrownBy(() -> Admin.create(settings).close()).hasStackTraceContaining("503");
-            // docs: end
 
             chaos.heal();
             connect(cluster);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Runs the snippets of the manual's pages about faults. The samples compare them with the pages. */
+/** Runs examples of faults. The samples compare those between markers with the manual. */
 @Tag("slow")
 class ManualFaultsIT {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -114,7 +114,6 @@ class ManualFaultsIT {
     @Test
     void fullDisks() throws Exception {
         start(3);
-        // docs: full disks
         chaos.disk(2).full();
         chaos.disk(3).fullAfter(10); // bytes
         producer.send(new ProducerRecord<>("orders", "order-1")).get();
@@ -122,7 +121,6 @@ class ManualFaultsIT {
 
         chaos.heal();
         chaos.disk(1).failReads(); // fetches from broker 1 now fail
-        // docs: end
         send();
         DeclaredFault reads = chaos.declared().get(2);
         await("a failed read").atMost(TIMEOUT).until(() -> reads.triggerCount() > 0);
@@ -131,14 +129,12 @@ class ManualFaultsIT {
     @Test
     void logDirectories() throws Exception {
         start(Cluster.builder().brokers(2).config("log.dirs", "fast,slow"));
-        // docs: log directories
         chaos.disk(1).slowLogDirectory(0, Duration.ofMillis(50));
         chaos.disk(2).failLogDirectory(0);
         producer.send(new ProducerRecord<>("orders", "order-1")).get();
 
         assertThat(orders).eventually().hasIsr(1);
         assertThat(cluster.broker(2).state()).isEqualTo(NodeState.RUNNING);
-        // docs: end
     }
 
     @Test
@@ -150,10 +146,8 @@ class ManualFaultsIT {
         assertThat(cluster).eventually().hasNoUnderReplicatedPartitions();
         assertThat(cluster.group("billing")).eventually().hasCommitted("orders", 0, 0);
         int next = 3 - cluster.group("billing").snapshot().coordinator();
-        // docs: slow loading
         chaos.disk(next).slowLoading(Duration.ofMillis(200)); // the broker that takes over
         chaos.group("billing").killCoordinator();
-        // docs: end
         await("a delayed read")
                 .atMost(TIMEOUT)
                 .until(() -> chaos.declared().get(0).triggerCount() > 0);
@@ -282,14 +276,12 @@ class ManualFaultsIT {
     @Test
     void uncleanElection() throws Exception {
         start(2);
-        // docs: unclean election
         chaos.kill(2);
         producer.send(new ProducerRecord<>("orders", "only on broker 1")).get();
         chaos.kill(1).restart(2);
 
         chaos.leadership().electUnclean("orders", 0);
         assertThat(orders).hasLeader(2).hasHighWatermark(0); // the record is lost
-        // docs: end
     }
 
     @Test
@@ -309,12 +301,10 @@ class ManualFaultsIT {
                         && !consumer.assignment().isEmpty());
         pollUntilMet.accept(chaos.group("billing").delayJoin(Duration.ofMillis(1)));
         chaos.healRequests();
-        // docs: groups
         ChaosGroup billing = chaos.group("billing");
         RequestFault fenced = billing.fenceMember("billing-app"); // it loses its partitions, and cannot commit
         RequestFault rebalance = billing.rebalance(); // all members join again
         RequestFault late = billing.delayJoin(Duration.ofMillis(200)); // only in a classic group
-        // docs: end
         List.of(fenced, rebalance, late).forEach(pollUntilMet);
         chaos.healRequests();
         AtomicBoolean isOver = new AtomicBoolean();
@@ -360,7 +350,6 @@ class ManualFaultsIT {
         transactional.beginTransaction();
         transactional.send(new ProducerRecord<>("orders", "order-1"));
         transactional.flush();
-        // docs: markers and orphans
         chaos.holdMarkers(cluster.transaction("shop").coordinator());
         transactional.commitTransaction(); // it returns, but the marker is not written
         assertThat(orders).hasHighWatermark(1).hasLastStableOffset(0);
@@ -369,18 +358,15 @@ class ManualFaultsIT {
 
         chaos.orphanTransaction(orders, "order-2");
         assertThat(orders).hasHighWatermark(3).hasLastStableOffset(2);
-        // docs: end
     }
 
     @Test
     void usersAndQuotas() {
         start(Cluster.builder().security(Security.SCRAM_SHA_256).user("billing").user("audit"));
         Map<String, String> login = cluster.clientConfig("billing");
-        // docs: users and quotas
         chaos.users().changePassword("billing", "another-secret");
         chaos.users().delete("audit");
         chaos.quotas().limit("billing", QuotaKey.PRODUCER_BYTE_RATE, 1_000);
-        // docs: end
         var admin = cluster.clients().admin(login);
         assertThatThrownBy(() -> admin.describeCluster().nodes().get())
                 .hasCauseInstanceOf(SaslAuthenticationException.class);

@@ -22,7 +22,6 @@ class TieredStorageFaultIT extends TieredOrders {
     void localSegmentsStayWhileCopiesFail() throws Exception {
         start(1, "local.retention.ms", "1000");
         try (Chaos chaos = Chaos.on(cluster)) {
-            // docs: failed copies
             ServiceFault fault = chaos.service(TieredStorage.class).failCopies();
             write(3);
             cluster.clock().advance(Duration.ofMinutes(1));
@@ -31,7 +30,6 @@ class TieredStorageFaultIT extends TieredOrders {
             tiers.evictLocal();
 
             assertThat(tiers).hasOnlyLocal(0);
-            // docs: end
             assertThat(tiers.snapshot().leader().unfinishedCopies()).isGreaterThanOrEqualTo(3);
             assertThat(tiers.snapshot().toString()).contains("the store is not available");
             assertAllAreRead();
@@ -68,14 +66,12 @@ class TieredStorageFaultIT extends TieredOrders {
         tiers.awaitTiered(write(3));
         write(1);
         try (Chaos chaos = Chaos.on(cluster)) {
-            // docs: failed reads of the store
             TieredStorage.Faults store = chaos.service(TieredStorage.class);
             List<Supplier<ServiceFault>> faults = List.of(
                     () -> store.fail(),
                     () -> store.failReads(),
                     () -> store.slow(Duration.ofHours(1)),
                     () -> store.loseCopy(orders, 0));
-            // docs: end
             for (Supplier<ServiceFault> inject : faults) {
                 ServiceFault fault = inject.get();
                 assertThat(orders.committedRecords()).hasSize(4);

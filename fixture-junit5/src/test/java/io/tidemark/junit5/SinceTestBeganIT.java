@@ -26,14 +26,12 @@ class SinceTestBeganIT {
         assertThatIllegalStateException().isThrownBy(assertThat(cluster.topic("orders"))::sinceTestBegan);
     }
 
-    // docs: since the test began
     @RepeatedTest(2)
     void seesOnlyItsOwnOrder(Cluster cluster, Producer<String, String> producer) throws Exception {
         producer.send(new ProducerRecord<>("orders", "placed")).get();
 
         assertThat(cluster.topic("orders")).sinceTestBegan().hasValues("placed");
     }
-    // docs: end
 
     @Test
     void clusterOfAParameterKnowsTheTestToo(@KafkaCluster(topics = @Topic(name = "bills")) Cluster own) {

@@ -46,10 +46,8 @@ class AcksOneWaitsForTheFollowerIT {
 
         Producer<String, String> producer = cluster.clients()
                 .producer(String.class, String.class, Map.of("acks", "1", "enable.idempotence", "false"));
-        // docs: below min isr
         producer.send(new ProducerRecord<>("payments", 0, "payment-1", "30")).get();
         assertThat(payments).hasLogEndOffset(leader, 1).hasHighWatermark(0);
-        // docs: end
         story.tell("The leader acknowledges a payment.", payments);
 
         consumer.assign(List.of(new TopicPartition("payments", 0)));

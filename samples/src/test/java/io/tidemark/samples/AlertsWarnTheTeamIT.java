@@ -75,7 +75,6 @@ class AlertsWarnTheTeamIT {
     void ofAHangingTransaction(Cluster cluster, Chaos chaos) throws Exception {
         Map<String, String> alerts = alerts();
 
-        // docs: hanging-alert
         chaos.orphanTransaction(cluster.partition("orders", 0), "half of an order");
         assertThat(cluster.metrics())
                 .eventually()
@@ -84,7 +83,6 @@ class AlertsWarnTheTeamIT {
 
         cluster.clock().advance(Duration.ofMinutes(21));
         assertThat(cluster.metrics()).fires(alerts.get("TransactionHangs"));
-        // docs: end
     }
 
     @Test

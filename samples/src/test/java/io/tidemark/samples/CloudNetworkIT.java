@@ -28,7 +28,6 @@ class CloudNetworkIT {
     @Test
     @KafkaCluster(topics = @Topic(name = "orders"))
     void aLoadBalancerForgetsIdleConnections(Cluster cluster, Chaos chaos) throws Exception {
-        // docs: idle
         var careless = producer(cluster, Map.of("client.id", "careless"));
         var careful = producer(cluster, Map.of("connections.max.idle.ms", "500"));
         send(careless, "orders");
@@ -42,14 +41,12 @@ class CloudNetworkIT {
         assertThat(forgotten.affectedRequests())
                 .extracting(AffectedRequest::clientId)
                 .containsOnly("careless");
-        // docs: end
         assertThat(cluster.topic("orders")).hasRecords(4);
     }
 
     @Test
     @KafkaCluster(topics = @Topic(name = "audit"))
     void aFirewallDropsConnects(Cluster cluster, Chaos chaos) throws Exception {
-        // docs: vanished
         var careless = producer(cluster, Map.of("delivery.timeout.ms", "7000"));
         var careful =
                 producer(cluster, Map.of("delivery.timeout.ms", "7000", "socket.connection.setup.timeout.ms", "500"));
@@ -65,14 +62,12 @@ class CloudNetworkIT {
 
         send(careful, "orders"); // gives up the connect, and finds broker 1
         assertThatThrownBy(() -> send(careless, "orders")).hasCauseInstanceOf(TimeoutException.class);
-        // docs: end
         assertThat(cluster.topic("orders")).hasRecords(1);
     }
 
     @Test
     @KafkaCluster(brokers = 3, topics = @Topic(name = "orders"))
     void allPodsReturnWithOtherAddresses(Cluster cluster, Chaos chaos) throws Exception {
-        // docs: moved
         String service = chaos.bootstrapAddress();
         var careless = producer(
                 cluster,
@@ -96,14 +91,12 @@ class CloudNetworkIT {
 
         send(careful, "orders");
         assertThatThrownBy(() -> send(careless, "orders")).hasCauseInstanceOf(TimeoutException.class);
-        // docs: end
         assertThat(cluster.topic("orders")).hasRecords(3);
     }
 
     @Test
     @KafkaCluster(brokers = 3, topics = @Topic(name = "orders"))
     void oneAddressLeadsToADeadBroker(Cluster cluster, Chaos chaos) throws Exception {
-        // docs: pinned
         String service = chaos.kill(1).pinBootstrapAddress(1);
 
         var careless = producer(cluster, Map.of("bootstrap.servers", service, "max.block.ms", "3000"));
@@ -114,14 +107,12 @@ class CloudNetworkIT {
 
         chaos.heal().kill(1); // the address avoids dead brokers again
         send(producer(cluster, Map.of("bootstrap.servers", service)), "orders");
-        // docs: end
         assertThat(cluster.topic("orders")).hasRecords(2);
     }
 
     @Test
     @KafkaCluster(brokers = 2)
     void aHostVanishes(Cluster cluster, Chaos chaos) throws Exception {
-        // docs: vanish
         cluster.createTopic("orders", topic -> topic.replicas(0, 1, 2));
         var careless = producer(cluster, Map.of("request.timeout.ms", "30000")); // the default
         var careful = producer(cluster, Map.of("socket.connection.setup.timeout.ms", "500"));
@@ -133,7 +124,6 @@ class CloudNetworkIT {
         var waiting = careless.send(new ProducerRecord<>("orders", "pen"));
         send(careful, "orders"); // gives up on broker 1 after a second, and finds broker 2
         assertThat(waiting).isNotDone();
-        // docs: end
         chaos.heal();
         waiting.get();
         assertThat(cluster.topic("orders")).eventually().hasRecords(4);
@@ -144,7 +134,6 @@ class CloudNetworkIT {
     void twoPodsGetEachOthersAddresses(Cluster cluster, Chaos chaos) throws Exception {
         assumeTrue(
                 ProducerConfig.configNames().contains("metadata.cluster.check.enable"), "needs a client with KIP-1242");
-        // docs: swapped
         cluster.createTopic("orders", topic -> topic.replicas(0, 1));
         cluster.createTopic("audit", topic -> topic.replicas(0, 2));
         var careless = producer(
@@ -169,13 +158,11 @@ class CloudNetworkIT {
                     send(careless, "audit");
                 })
                 .hasCauseInstanceOf(RetriableException.class);
-        // docs: end
     }
 
     @Test
     @KafkaCluster(brokers = 2, security = Security.TLS)
     void theCertificateOfOneBrokerExpires(Cluster cluster, Chaos chaos) throws Exception {
-        // docs: expired
         cluster.createTopic("orders", topic -> topic.replicas(0, 2));
         var settings = Map.of("bootstrap.servers", cluster.broker(2).address(), "request.timeout.ms", "30000");
         var connected = producer(cluster, settings);
@@ -186,13 +173,11 @@ class CloudNetworkIT {
         send(connected, "orders"); // only a new connection checks the certificate
         var restarted = producer(cluster, settings);
         assertThatThrownBy(() -> send(restarted, "orders")).hasCauseInstanceOf(SslAuthenticationException.class);
-        // docs: end
     }
 
     @Test
     @KafkaCluster(topics = @Topic(name = "orders"))
     void aClientLeaksConnections(Cluster cluster) throws Exception {
-        // docs: leak
         var careful = producer(cluster, Map.of("client.id", "careful"));
         for (int i = 0; i < 6; i++) {
             send(careful, "orders");
@@ -204,10 +189,8 @@ class CloudNetworkIT {
                 .hasAtMostOpenConnections("careful", 2)
                 .hasAtMostOpenedConnections("careful", 5);
         assertThat(cluster.connectionsOf("careless-*").open()).isGreaterThanOrEqualTo(6);
-        // docs: end
     }
 
-    // docs: clients
     private static Producer<String, String> producer(Cluster cluster, Map<String, String> settings) {
         Map<String, String> config = new HashMap<>(settings);
         config.putIfAbsent("request.timeout.ms", "1000");
@@ -217,5 +200,4 @@ class CloudNetworkIT {
     private static void send(Producer<String, String> producer, String topic) throws Exception {
         producer.send(new ProducerRecord<>(topic, "book")).get();
     }
-    // docs: end
 }

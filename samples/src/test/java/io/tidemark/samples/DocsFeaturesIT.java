@@ -247,12 +247,10 @@ class DocsFeaturesIT {
     @Test
     @KafkaCluster(brokers = 3, topics = @Topic(name = "orders"))
     void links(Cluster cluster, Chaos chaos) {
-        // docs: links
         chaos.stallReplication(3); // broker 3 fetches nothing, but keeps its broker session
         chaos.isolate(1); // cuts broker 1 off from all other nodes; also cut(1, 2), cutOneWay(1, 2), split(...)
         assertThat(cluster.partition("orders", 0)).eventually().hasIsr(2, 3);
         chaos.healLinks();
-        // docs: end
     }
 
     @Test
@@ -310,12 +308,10 @@ class DocsFeaturesIT {
         assertThat(orders).throughout(Duration.ofMillis(500)).hasLastStableOffset(0);
         // docs: end
 
-        // docs: several facts throughout
         assertThat(cluster).throughout(Duration.ofMillis(500)).satisfies(same -> {
             assertThat(orders).hasLastStableOffset(0);
             assertThat(cluster.transaction("billing")).hasState("Ongoing");
         });
-        // docs: end
     }
 
     @Test

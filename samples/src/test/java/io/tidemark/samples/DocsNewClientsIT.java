@@ -41,7 +41,6 @@ class DocsNewClientsIT {
             throws Exception {
         producer.send(new ProducerRecord<>("jobs", "resize image 7")).get();
         slow.subscribe(List.of("jobs"));
-        // docs: expired lock
         ConsumerRecords<String, String> jobs = slow.poll(Duration.ofSeconds(60));
         assertThat(cluster.group("workers")).hasAcquired("jobs", 0, 0).hasLag(1);
 
@@ -50,13 +49,11 @@ class DocsNewClientsIT {
         other.subscribe(List.of("jobs"));
         assertThat(other.poll(Duration.ofSeconds(60))).hasSize(jobs.count());
         assertThat(cluster.group("workers")).hasDeliveryCount("jobs", 0, 0, 2);
-        // docs: end
     }
 
     @Test
     @KafkaCluster(backend = BackendType.IN_JVM, topics = @Topic(name = "orders"))
     void clientMetrics(Cluster cluster, Admin admin) throws Exception {
-        // docs: client metrics
         ConfigEntry interval = new ConfigEntry("interval.ms", "100");
         ConfigEntry names = new ConfigEntry("metrics", "org.apache.kafka.producer.");
         admin.incrementalAlterConfigs(Map.of(
@@ -64,7 +61,6 @@ class DocsNewClientsIT {
                         List.of(new AlterConfigOp(interval, OpType.SET), new AlterConfigOp(names, OpType.SET))))
                 .all()
                 .get();
-        // docs: end
         Map<String, String> settings = Map.of("client.id", "orders-app", "enable.metrics.push", "true");
         try (Producer<String, String> orders = cluster.clients().producer(String.class, String.class, settings)) {
             orders.send(new ProducerRecord<>("orders", "value")).get();

@@ -46,11 +46,9 @@ class DocsRecordsIT {
                         .containsExactly(tuple("order-1", new Bill(30)), tuple("order-1", null)));
         // docs: end
 
-        // docs: own deserializer
         assertThat(bills)
                 .records(RecordDeserializer.of(new StringDeserializer(), new BillDeserializer()))
                 .anySatisfy(bill -> assertThat(bill.value()).isEqualTo(new Bill(30)));
-        // docs: end
 
         // docs: json values
         assertThat(bills).jsonValues().contains("{\"amount\": 30.0, \"currency\": \"EUR\"}");
@@ -58,7 +56,6 @@ class DocsRecordsIT {
         // docs: end
     }
 
-    // docs: avro with headers
     @Test
     @KafkaCluster(schemaRegistry = true)
     void avroBillHasTheAmountAndTheTraceId(@Topic TopicHandle bills, Producer<String, GenericRecord> producer)
@@ -79,5 +76,4 @@ class DocsRecordsIT {
                 });
         assertThat(bills).jsonValues().contains("{\"amount\": 30}");
     }
-    // docs: end
 }

@@ -65,10 +65,8 @@ class FetchesAreNotCopiedIT {
             }
         }
 
-        // docs: sendfile
         assertThat(cluster.partition("orders", 0).segments(1)).hasSize(107_000);
         assertThat(bytesReceivedButNeverWritten(folder)).isEqualTo(107_000);
-        // docs: end
     }
 
     @Test

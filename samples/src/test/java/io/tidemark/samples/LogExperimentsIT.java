@@ -37,14 +37,12 @@ class LogExperimentsIT {
     @KafkaCluster(topics = @Topic(name = "orders"))
     void twoRecordsAreABatchOf123Bytes(
             Cluster cluster, @ClientConfig("linger.ms=60000") Producer<String, String> producer) {
-        // docs: batch
         long nowMs = System.currentTimeMillis();
         producer.send(new ProducerRecord<>("orders", 0, nowMs, "order-1", "{\"amt\":10,\"id\":1}"));
         producer.send(new ProducerRecord<>("orders", 0, nowMs, "order-2", "{\"amt\":20,\"id\":2}"));
         producer.flush();
 
         assertThat(cluster.partition("orders", 0).segments(1)).hasSize(123);
-        // docs: end
     }
 
     /**
@@ -57,7 +55,6 @@ class LogExperimentsIT {
     void threeTransactionsEndAt3003(
             Cluster cluster, @ClientConfig("transactional.id=three-thousand") Producer<String, String> producer) {
         PartitionHandle orders = cluster.partition("orders", 0);
-        // docs: markers
         producer.initTransactions();
         for (int transaction = 0; transaction < 3; transaction++) {
             producer.beginTransaction();
@@ -72,7 +69,6 @@ class LogExperimentsIT {
                 .extracting(ReplicaRecord::offset)
                 .hasSize(3_000)
                 .doesNotContain(1_000L, 2_001L, 3_002L);
-        // docs: end
     }
 
     /**
@@ -96,7 +92,6 @@ class LogExperimentsIT {
                             }))
     void compactionLeaves6Of183Records(Cluster cluster, Producer<String, String> producer) {
         PartitionHandle prices = cluster.partition("prices", 0);
-        // docs: compaction
         for (int price = 1; price <= 61; price++) {
             if (price == 61) {
                 cluster.clock().advance(Duration.ofHours(2)); // the next record begins a new segment
@@ -112,7 +107,6 @@ class LogExperimentsIT {
         assertThat(prices.committedRecords())
                 .extracting(ReplicaRecord::offset)
                 .containsExactly(177L, 178L, 179L, 180L, 181L, 182L);
-        // docs: end
     }
 
     /**
@@ -132,10 +126,8 @@ class LogExperimentsIT {
             Cluster cluster,
             @ClientConfig({"acks=all", "enable.idempotence=false", "linger.ms=0"}) Producer<String, String> producer)
             throws Exception {
-        // docs: force
         assertThat(flushesFor100Records(cluster, producer, "orders")).isZero();
         assertThat(flushesFor100Records(cluster, producer, "forced")).isEqualTo(100); // flush.messages=1
-        // docs: end
     }
 
     /** Returns the lowest count of three rounds: in the first, the metadata of the start may still be flushed. */

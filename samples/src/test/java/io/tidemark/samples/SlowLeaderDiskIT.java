@@ -28,11 +28,9 @@ class SlowLeaderDiskIT {
             Chaos chaos,
             @ClientConfig({"acks=1", "enable.idempotence=false"}) Producer<String, String> producer)
             throws Exception {
-        // docs: reads
         chaos.disk(1).slowReads(Duration.ofMinutes(10));
         producer.send(new ProducerRecord<>("orders", "order-1")).get();
         assertThat(cluster.partition("orders", 0)).eventually().hasLeader(1).hasIsr(1);
-        // docs: end
 
         chaos.heal();
         assertThat(cluster.partition("orders", 0)).hasIsr(1, 2, 3).hasLogEndOffset(3, 1);

@@ -48,7 +48,6 @@ class UpgradeLosesNothingIT {
         try (shop) {
             shop.awaitMoreOrders();
 
-            // docs: upgrade
             Map<String, FeatureUpdate> features = Map.of(
                     "metadata.version", new FeatureUpdate((short) 33, UpgradeType.UPGRADE), // that of 4.4
                     "transaction.version", new FeatureUpdate((short) 2, UpgradeType.UPGRADE));
@@ -61,7 +60,6 @@ class UpgradeLosesNothingIT {
 
             cluster.rollingRestart(Map.of("tidemark.kafka.release", "4.4"), Duration.ofSeconds(2));
             admin.updateFeatures(features, options).all().get();
-            // docs: end
 
             shop.awaitMoreOrders();
         }

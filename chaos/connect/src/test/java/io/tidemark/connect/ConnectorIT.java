@@ -82,13 +82,11 @@ class ConnectorIT {
         send("orders", "a", "b", "c");
         String file = lines.toString();
 
-        // docs: connect-offsets
         ConnectorHandle sink = connect.create("copy", LineSink.class, Map.of("topics", "orders", "file", file));
         assertThat(sink).eventually().hasRunningTasks(1).hasOffset("orders", 0, 3);
 
         sink.stop().alterOffsets(ConnectorOffset.ofSink("orders", 0, 1)).resume();
         assertThat(sink).eventually().hasOffset("orders", 0, 3).hasNoErrors();
-        // docs: end
 
         assertThat(lines.all()).containsExactly("a", "b", "c", "b", "c");
         assertThat(cluster.describe()).contains("Kafka Connect: connector copy is RUNNING on worker 0");

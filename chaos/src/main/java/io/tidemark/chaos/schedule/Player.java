@@ -73,7 +73,9 @@ record Player(
             return timed.isEmpty() && waiting.isEmpty();
         };
         try {
-            Wait.withoutLimit("the next entry").every(Duration.ofMillis(LOOK_MS)).untilInterruptibly(playDueSteps);
+            Wait.withoutLimit("the next entry")
+                    .every(Duration.ofMillis(LOOK_MS))
+                    .untilInterruptibly(playDueSteps);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("Interrupted in the middle of a schedule", e);

@@ -57,7 +57,6 @@ class ApplicationSerdesIT {
         }
     }
 
-    // docs: application's serializer
     @RepeatedTest(2)
     void orderIsBilledOnce(Cluster cluster, Producer<String, OrderPlaced> orders) throws Exception {
         orders.send(new ProducerRecord<>("orders", "order-1", new OrderPlaced("order-1", 30)))
@@ -69,7 +68,6 @@ class ApplicationSerdesIT {
                 .records(String.class, Bill.class)
                 .hasValues(new Bill("order-1", 3000));
     }
-    // docs: end
 
     @Test
     void consumerReadsTheTypeThatItDeclares(

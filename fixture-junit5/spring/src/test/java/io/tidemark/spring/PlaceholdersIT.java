@@ -39,11 +39,9 @@ class PlaceholdersIT {
     @SpringBootTest(
             classes = NoBeans.class,
             properties = {"shop.orders=orders-eu", "shop.retention=60000"})
-    // docs: placeholders
     @KafkaCluster(
             topics = @Topic(name = "${shop.orders}", config = "retention.ms=${shop.retention}"),
             config = "num.partitions=${shop.partitions:4}")
-    // docs: end
     static class Resolved {
         @Test
         void onTheClass(Admin admin, @Topic(name = "starts-${spring.kafka.consumer.auto-offset-reset}") String ofFile)

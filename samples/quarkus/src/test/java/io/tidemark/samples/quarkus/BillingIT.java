@@ -11,7 +11,6 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.Test;
 
 /** Tests a Quarkus application on a cluster that {@link ClusterResource} starts. */
-// docs: quarkus
 @QuarkusTest
 @QuarkusTestResource(ClusterResource.class)
 class BillingIT {
@@ -31,4 +30,3 @@ class BillingIT {
         }
     }
 }
-// docs: end

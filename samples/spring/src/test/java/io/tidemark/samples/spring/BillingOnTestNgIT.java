@@ -14,7 +14,6 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.context.testng.AbstractTestNGSpringContextTests;
 import org.testng.annotations.Test;
 
-// docs: testng
 @SpringBootTest
 @KafkaCluster(topics = {@Topic(name = "orders"), @Topic(name = "bills")})
 public class BillingOnTestNgIT extends AbstractTestNGSpringContextTests {
@@ -35,4 +34,3 @@ public class BillingOnTestNgIT extends AbstractTestNGSpringContextTests {
                 .hasValuesOfKey("order-2", "bill for 40");
     }
 }
-// docs: end

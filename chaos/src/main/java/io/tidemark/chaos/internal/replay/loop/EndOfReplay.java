@@ -3,7 +3,7 @@ package io.tidemark.chaos.internal.replay.loop;
 import io.tidemark.chaos.internal.replay.loop.Awaited.Pending;
 import io.tidemark.chaos.internal.replay.loop.OneReplay.Purpose;
 
-/** Decides, as a pure function, whether a replay that has had all its input is over. The manual's table of waits lists the same cases. */
+/** Decides, as a pure function, whether a replay that has had all its input is over. */
 final class EndOfReplay {
     /** The first run has no duration to go by. */
     private static final int PATIENCES_OF_FIRST_RUN = 3;

@@ -17,7 +17,7 @@ import java.util.function.LongFunction;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Has the cases of the manual's table of waits, in their order. The patience is 60 s, and a replay without a fault takes no time. */
+/** Has a test for each case in which a replay waits or ends. The patience is 60 s, and a replay without a fault takes no time. */
 class EndOfReplayTest {
     private static final Target ORDERS = new Target(Target.Kind.TABLE, "orders");
     private static final List<Difference> OTHER_VALUE =
