@@ -69,7 +69,7 @@ class RunPropertiesTest {
         // Two files, a key for loggers, and a prefix.
         names.removeAll(List.of("tidemark.jar", "tidemark.properties", "tidemark.node", "tidemark.plugin"));
 
-        assertThat(names).contains("tidemark.chaos", "tidemark.shared", "tidemark.asia.bootstrap-servers");
+        assertThat(names).contains("tidemark.chaos", "tidemark.direct", "tidemark.asia.bootstrap-servers");
         assertThatCode(() -> RunProperties.refuseUnknown(names)).doesNotThrowAnyException();
     }
 
