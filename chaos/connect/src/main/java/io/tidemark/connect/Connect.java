@@ -145,7 +145,7 @@ public final class Connect implements ServiceSpec<ConnectHandle> {
     /**
      * Starts the workers. Call {@code cluster.services().start(settings)} instead, so that they end with the cluster.
      *
-     * @throws ClusterException if a worker does not start; the message has its last output
+     * @throws io.tidemark.errors.ClusterException if a worker does not start; the message has its last output
      */
     @Override
     public ConnectHandle start(Cluster cluster) {

@@ -64,7 +64,7 @@ public final class BackgroundFaults implements AutoCloseable {
      *
      * @param conditions the conditions by name; another thread polls them, so they must not block
      * @throws IllegalArgumentException if an entry names an unknown condition, node or zone
-     * @throws ClusterException if an entry at 0 ms fails
+     * @throws io.tidemark.errors.ClusterException if an entry at 0 ms fails
      */
     public static BackgroundFaults play(Chaos chaos, Schedule schedule, Map<String, BooleanSupplier> conditions) {
         return start(chaos, schedule, conditions, Optional.empty());
@@ -142,7 +142,7 @@ public final class BackgroundFaults implements AutoCloseable {
      * Returns the number of faults so far, without heals, impossible entries, and faults that have waited for a request
      * in vain.
      *
-     * @throws ClusterException if an entry has failed
+     * @throws io.tidemark.errors.ClusterException if an entry has failed
      */
     public long count() {
         player.requireNoFailure();
@@ -157,7 +157,7 @@ public final class BackgroundFaults implements AutoCloseable {
      * counts from the fault until the end of the next entry that heals or restarts. A fault that disturbs no replica,
      * such as a wrong clock, never counts.
      *
-     * @throws ClusterException if an entry has failed
+     * @throws io.tidemark.errors.ClusterException if an entry has failed
      * @throws io.tidemark.errors.UnsupportedByBackendException if the fixture does not see the requests of clients
      */
     public long hitCount() {
@@ -173,7 +173,7 @@ public final class BackgroundFaults implements AutoCloseable {
     /**
      * Ends the thread after its present entry, and heals its faults. Calling it again has no effect.
      *
-     * @throws ClusterException if an entry has failed, or the cluster does not recover
+     * @throws io.tidemark.errors.ClusterException if an entry has failed, or the cluster does not recover
      * @throws AssertionError if no fault was played, or if the time, the condition or the trigger of a fault without
      *     {@code maybe} never came
      */
