@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
@@ -163,11 +162,7 @@ public final class TopicHandle {
     }
 
     private List<PartitionState> states(ClusterView view) {
-        return IntStream.iterate(0, number -> number + 1)
-                .mapToObj(number -> Optional.ofNullable(view.partitionOrNull(name, number)))
-                .takeWhile(Optional::isPresent)
-                .flatMap(Optional::stream)
-                .toList();
+        return view.partitionOrNull(name, 0) == null ? List.of() : view.partitionsOf(name);
     }
 
     /** Returns the name of the topic, so that a handle can be used in place of a name in texts. */

@@ -12,6 +12,12 @@ public interface BatchSource {
     /** Passes on the batches in order until {@code take} returns false. Leaves out those that end before {@code fromOffset}. */
     void read(long fromOffset, Predicate<RecordBatch> take);
 
+    /** Returns the batches that begin below an offset. A pass ends with the batch that reaches it, and does not look for more. */
+    default BatchSource below(long endOffset) {
+        return (fromOffset, take) -> read(
+                fromOffset, batch -> batch.baseOffset() < endOffset && take.test(batch) && batch.nextOffset() < endOffset);
+    }
+
     /** Passes on all batches in order. */
     default void forEach(Consumer<RecordBatch> take) {
         read(START, batch -> {

@@ -160,11 +160,12 @@ public final class ClusterNodes implements HaltCheck {
     }
 
     public Node broker(int id) {
-        return brokers().stream()
-                .filter(node -> node.id() == id)
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "There is no broker [" + id + "]; the cluster has the brokers " + brokerIds()));
+        for (Node node : all) {
+            if (node.id() == id && node.isBroker()) {
+                return node;
+            }
+        }
+        throw new IllegalArgumentException("There is no broker [" + id + "]; the cluster has the brokers " + brokerIds());
     }
 
     public Node node(int id) {

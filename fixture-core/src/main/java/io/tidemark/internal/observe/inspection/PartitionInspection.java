@@ -171,10 +171,16 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
         return end.get();
     }
 
-    /** Returns the number of records that a group with the given committed offset still has to read. */
+    /** Returns the number of records that a group with the given committed offset still has to read in a state. */
     public long lagFrom(PartitionState state, long committedOffset) {
-        return readable(state, false)
-                .from(committedOffset)
+        long highWatermark = highWatermark(state);
+        int leader = state.leader().orElseThrow();
+        // The search for the marker of an open transaction stops where the log ends in this state, which saves listing its segments.
+        BatchSource log = batchesOn(nodes.broker(leader), state)
+                .below(state.logEndOffset(leader).orElse(Long.MAX_VALUE));
+        return RecordScan.of(log)
+                .from(Math.max(logStartOffset(state), committedOffset))
+                .below(highWatermark)
                 .without(TransactionOutcome.ABORTED)
                 .count();
     }

@@ -68,6 +68,16 @@ class SegmentWalkTest {
     }
 
     @Test
+    void sourceBelowAnOffsetEndsWithTheBatchThatReachesIt() throws IOException {
+        Files.write(segment(2), new byte[100]);
+        List<Long> offsets = new ArrayList<>();
+
+        ReplicaFiles.batches(folder).below(2).forEach(batch -> offsets.add(batch.baseOffset()));
+
+        assertThat(offsets).containsExactly(0L, 1L);
+    }
+
+    @Test
     void segmentsOutsideOfARangeAreNotRead() throws IOException {
         Files.write(segment(1), new byte[100]);
         Files.write(segment(3), new byte[100]);
