@@ -15,7 +15,8 @@ public interface BatchSource {
     /** Returns the batches that begin below an offset. A pass ends with the batch that reaches it, and does not look for more. */
     default BatchSource below(long endOffset) {
         return (fromOffset, take) -> read(
-                fromOffset, batch -> batch.baseOffset() < endOffset && take.test(batch) && batch.nextOffset() < endOffset);
+                fromOffset,
+                batch -> batch.baseOffset() < endOffset && take.test(batch) && batch.nextOffset() < endOffset);
     }
 
     /** Passes on all batches in order. */

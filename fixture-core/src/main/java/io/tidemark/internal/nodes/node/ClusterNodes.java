@@ -165,7 +165,8 @@ public final class ClusterNodes implements HaltCheck {
                 return node;
             }
         }
-        throw new IllegalArgumentException("There is no broker [" + id + "]; the cluster has the brokers " + brokerIds());
+        throw new IllegalArgumentException(
+                "There is no broker [" + id + "]; the cluster has the brokers " + brokerIds());
     }
 
     public Node node(int id) {

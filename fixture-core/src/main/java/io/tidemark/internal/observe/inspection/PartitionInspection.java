@@ -175,7 +175,8 @@ public record PartitionInspection(ClusterNodes nodes, TopicPartition partition) 
     public long lagFrom(PartitionState state, long committedOffset) {
         long highWatermark = highWatermark(state);
         int leader = state.leader().orElseThrow();
-        // The search for the marker of an open transaction stops where the log ends in this state, which saves listing its segments.
+        // The search for the marker of an open transaction stops where the log ends in this state, which saves listing
+        // its segments.
         BatchSource log = batchesOn(nodes.broker(leader), state)
                 .below(state.logEndOffset(leader).orElse(Long.MAX_VALUE));
         return RecordScan.of(log)
