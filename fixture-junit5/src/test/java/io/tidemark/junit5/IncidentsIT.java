@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -299,7 +300,10 @@ class IncidentsIT {
         run(Incident.REFUSED, SeeksBack.class).failedAt("reads", "has fetched bills-0 from offset 0 again");
     }
 
-    /** Polls in a thread of its own, and commits half a second after the record. An error of that commit may end its loop. */
+    /**
+     * Polls in a thread of its own. It calls for a commit 200 ms after the record, and the request leaves 200 ms after that call. An error of that
+     * commit may end its loop.
+     */
     abstract static class Polling extends Reading {
         final CountDownLatch hasAnswer = new CountDownLatch(1);
         private volatile boolean isStopped;
@@ -313,7 +317,9 @@ class IncidentsIT {
                 try (Consumer<String, String> open = consumer) {
                     while (!BILLING.poll(open, 100)) {}
                     hasRecord.countDown();
-                    BILLING.poll(open, 500);
+                    BILLING.poll(open, 200);
+                    // The next commit runs this callback before it sends its request.
+                    open.commitAsync(Map.of(), (_, _) -> LockSupport.parkNanos(200_000_000));
                     open.commitAsync((offsets, error) -> {
                         if (error != null && endsAtAnError) {
                             isStopped = true;

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -59,6 +60,7 @@ public final class AimedIncident implements AutoCloseable {
     private final Thread thread = new Thread(this::run, "tidemark-incident");
     private final BlockingQueue<Shot> shots = new LinkedBlockingQueue<>();
     private final CompletableFuture<List<Hit>> result = new CompletableFuture<>();
+    private final Map<String, When> lastCommits = new ConcurrentHashMap<>();
     private When deliveriesSince;
     private boolean isClosed;
     private volatile boolean isUnderWay;
@@ -126,7 +128,18 @@ public final class AimedIncident implements AutoCloseable {
         if (ofSeries != null && !candidates.isEmpty()) {
             awaitRecovery.run();
         }
-        take(candidates).ifPresent(shot -> shot.released.join());
+        Optional<Shot> shot = take(candidates);
+        for (Trigger trigger : candidates) {
+            if (trigger.target() instanceof Target.Reader reader) {
+                lastCommits.put(reader.clientId(), keeper.now());
+            }
+        }
+        shot.ifPresent(taken -> taken.released.join());
+    }
+
+    /** Returns when the last commit of a consumer was chosen for an incident, or was let through. */
+    public Optional<When> lastCommitOf(String clientId) {
+        return Optional.ofNullable(lastCommits.get(clientId));
     }
 
     private synchronized Optional<Shot> take(List<Trigger> candidates) {

@@ -124,11 +124,7 @@ public final class ClientCalls {
     /** @param offsets null for the positions of the consumer */
     public static void onCommit(Object client, @Nullable Map<TopicPartition, OffsetAndMetadata> offsets) {
         if (CLIENTS.get(client) instanceof ObservedConsumer consumer) {
-            if (offsets == null) {
-                consumer.onCommitOfPositions();
-            } else {
-                consumer.onCommit(numbersOf(offsets), false);
-            }
+            consumer.onCommitCall(offsets == null ? null : numbersOf(offsets));
         }
     }
 

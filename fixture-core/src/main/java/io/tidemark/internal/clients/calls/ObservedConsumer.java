@@ -27,6 +27,7 @@ public final class ObservedConsumer extends ObservedClient {
     private volatile long polledNanos;
     private volatile long activeNanos;
     private volatile long advancedNanos = System.nanoTime();
+    private volatile @Nullable Long commitCallNanos;
     private volatile boolean hasCommittedSincePoll;
     private volatile boolean isInPoll;
     private volatile boolean isOpen = true;
@@ -128,11 +129,19 @@ public final class ObservedConsumer extends ObservedClient {
         inTransaction.clear();
     }
 
-    void onCommitOfPositions() {
+    /** @param offsets null for its positions */
+    void onCommitCall(@Nullable Map<Object, Long> offsets) {
+        if (hasUncommittedInput()) {
+            commitCallNanos = System.nanoTime();
+        }
+        onCommit(offsets == null ? positions : offsets, false);
+    }
+
+    private void onCommitOfPositions() {
         onCommit(positions, false);
     }
 
-    void onCommit(Map<Object, Long> offsets, boolean isInTransaction) {
+    private void onCommit(Map<Object, Long> offsets, boolean isInTransaction) {
         commitsInTransactions = isInTransaction;
         long nanos = onActivity();
         hasCommittedSincePoll = true;
@@ -165,6 +174,19 @@ public final class ObservedConsumer extends ObservedClient {
     public boolean hasUncommittedInput() {
         return positions.entrySet().stream()
                 .anyMatch(next -> committed.getOrDefault(next.getKey(), -1L) < next.getValue());
+    }
+
+    /**
+     * Returns true if a commit of its input is still to reach a broker. Either the application has not called for it, or its request is on the way.
+     *
+     * @param arrivedNanos when its last commit has reached a broker
+     */
+    public boolean owesCommit(long arrivedNanos) {
+        // A call is noted before its offsets, so this order of reading misses none.
+        return hasUncommittedInput()
+                || Optional.ofNullable(commitCallNanos)
+                        .filter(nanos -> nanos - arrivedNanos > 0)
+                        .isPresent();
     }
 
     /** Returns true if it has asked to commit other offsets than before since a moment. */

@@ -24,8 +24,9 @@ import java.util.stream.Stream;
  * decides their fate: their settings, and the number of brokers. Thread-safe.
  */
 final class ClientRows {
+    final When start;
+
     private final Subjects subjects;
-    private final When start;
     private final String ofBrokers;
     private final Map<Target, String> names = new ConcurrentHashMap<>();
 

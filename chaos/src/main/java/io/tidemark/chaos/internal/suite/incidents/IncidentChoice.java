@@ -15,6 +15,7 @@ import io.tidemark.internal.audit.Target;
 import io.tidemark.internal.audit.origins.Subjects;
 import io.tidemark.internal.clients.calls.ObservedProducer;
 import io.tidemark.internal.nodes.account.Account;
+import io.tidemark.internal.nodes.account.When;
 import io.tidemark.internal.support.waiting.Wait;
 import io.tidemark.settings.Incident;
 import java.time.Duration;
@@ -176,10 +177,16 @@ final class IncidentChoice implements AutoCloseable {
                         && subjects.observedConsumer(target.clientId())
                                 .filter(consumer -> consumer.isOpen()
                                         && !consumer.isDrivenByTest()
-                                        && consumer.hasUncommittedInput())
+                                        && consumer.owesCommit(
+                                                lastCommitOf(target).nanos()))
                                 .isPresent()
                         && hasTime())
                 .toList();
+    }
+
+    /** Returns the start of the test if no commit has arrived, so that the commits of earlier tests are not awaited. */
+    private When lastCommitOf(Target target) {
+        return incidents.lastCommitOf(target.clientId()).orElse(rows.start);
     }
 
     /** Returns true if any test has had an incident on the cluster. */
