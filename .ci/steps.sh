@@ -131,22 +131,16 @@ modules_with() {
   git grep --untracked -lE "^ *@Tag\(\"($(IFS='|'; echo "$*"))\"\)" -- '*.java' | sed 's,/src/test/.*,,' | sort -u
 }
 
-# tagged_tests PROFILE TAGS MODULE...   Runs the tests with these tags against the jars in TIDEMARK_FROM, one module after the other.
+# tagged_tests PROFILE TAGS MODULE   Runs the tests of a module that have these tags, against the jars in TIDEMARK_FROM.
 # In one build, a module would wait for the tests of the modules that it depends on.
 tagged_tests() {
-  local module log status=0
-  for module in "${@:3}"; do
-    log=$work/${module//\//-}.log
-    if ! mvn -B "-P$1" "-Dgroups=$2" -pl "$module" "-Dmaven.repo.local=$TIDEMARK_FROM" -Dmaven.test.redirectTestOutputToFile verify 2>&1 \
-      | tee "$log" | grep --line-buffered -E 'Building Tidemark|Tests run:|ERROR|Total time'; then
-      inside "$module" print_failed_reports
-      status=1
-    elif ! grep -q 'Tests run: [1-9]' "$log"; then
-      echo "FAILED: no test of $module with the tags [$2] has run" >&2
-      status=1
-    fi
-  done
-  return "$status"
+  local log=$work/${3//\//-}.log
+  if ! mvn -B "-P$1" "-Dgroups=$2" -pl "$3" "-Dmaven.repo.local=$TIDEMARK_FROM" -Dmaven.test.redirectTestOutputToFile verify 2>&1 \
+    | tee "$log" | grep --line-buffered -E 'Building Tidemark|Tests run:|ERROR|Total time'; then
+    inside "$3" print_failed_reports
+    return 1
+  fi
+  grep -q 'Tests run: [1-9]' "$log" || fail "no test of $3 with the tags [$2] has run"
 }
 
 # exclude_other_tests COPY N FOLDER...   Makes Maven in a copy of the sources run only this turn's share of the test classes in these folders.
