@@ -10,6 +10,8 @@ import java.util.List;
 /** The process of a worker, from one start to its end. Thread-safe. */
 final class WorkerProcess {
     private static final Duration HEALTH_TIMEOUT = Duration.ofSeconds(2);
+    private static final String NO_ADDRESS =
+            "it has not logged its address. Either the machine is overloaded, or Kafka's jars lack slf4j-simple";
 
     private final WorkerLog log;
     private final JvmProcess process;
@@ -25,15 +27,15 @@ final class WorkerProcess {
     }
 
     /** Waits until the worker is healthy (KIP-1017), which it is after it has joined its group. Kills it otherwise. */
-    void awaitStart() {
+    void awaitStart(Duration timeout) {
+        long startNanos = System.nanoTime();
         try {
             RestResponse health = Polling.whileComputing(
-                    Polling.TIMEOUT, process::cpuTime, this::health, last -> last.isSuccess() || hasFailed());
+                    timeout, process::cpuTime, this::health, last -> last.isSuccess() || hasFailed());
             if (!health.isSuccess()) {
-                throw new ClusterException(log.appendTo(process
-                        + (!hasFailed()
-                                ? " did not start within " + Polling.TIMEOUT.toSeconds() + " s (" + health + ")"
-                                : " refused to start")));
+                Duration waited = Duration.ofNanos(System.nanoTime() - startNanos);
+                String reason = hasFailed() ? "refused to start" : describeLateStart(waited, health);
+                throw new ClusterException(log.appendTo(process + " " + reason));
             }
             isStarted = true;
             onStarted.run();
@@ -44,6 +46,11 @@ final class WorkerProcess {
         }
     }
 
+    private String describeLateStart(Duration waited, RestResponse health) {
+        return "did not start within " + waited.toSeconds() + " s, and has used "
+                + process.cpuTime().toSeconds() + " s of CPU time (" + health + ")";
+    }
+
     private boolean hasFailed() {
         return log.hasFailed() || process.exit().isDone();
     }
@@ -51,7 +58,7 @@ final class WorkerProcess {
     private RestResponse health() {
         return log.url()
                 .map(url -> Rest.send(url, "GET", "/health", "", HEALTH_TIMEOUT))
-                .orElse(new RestResponse(0, "it has not logged its address; is slf4j-simple among Kafka's jars?"));
+                .orElse(new RestResponse(0, NO_ADDRESS));
     }
 
     URI url() {

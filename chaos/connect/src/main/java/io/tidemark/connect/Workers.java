@@ -43,7 +43,7 @@ final class Workers {
     }
 
     void awaitStart(int number) {
-        get(number).awaitStart();
+        get(number).awaitStart(Polling.TIMEOUT);
         standaloneConfigs.forEach((name, config) -> call("PUT", Rest.pathOf(name) + "/config", config));
     }
 
