@@ -32,7 +32,9 @@ class GuideVerdictIT {
             assertThatThrownBy(() -> judge(cluster))
                     .satisfies(failure -> assertThat(withoutNumbers(failure.getMessage()))
                             .startsWith("BROKEN: ")
-                            .containsPattern("topic bills +LOST +not finished +LOST \\(#\\) +not tried +not tried")
+                            // A second run in one checkout begins with the failed send, and so tries no crash.
+                            .containsPattern(
+                                    "topic bills +LOST +not (finished|tried) +LOST \\(#\\) +not tried +not tried")
                             .containsIgnoringWhitespaces(finding.toArray(String[]::new)));
         }
         assertThat(finding).isNotEmpty();

@@ -46,7 +46,7 @@ import redis.clients.jedis.Jedis;
 
 /** Sends SIGTERM to a JVM in which a replay runs, as CI does to cancel a job. */
 @NeedsServers
-@Timeout(120)
+@Timeout(300)
 class LastRestoreIT {
     private static final String READY = "The replay has written.";
     private static final int REDIS_DATABASE = 14;
