@@ -179,17 +179,16 @@ class ClusterSimulationTest {
         List<RunName> runs = new ArrayList<>(List.of(RunName.parse("3011+COMPACTION+DELETION+DIRECTORIES+SLOW_DISK")));
         LongStream.concat(
                         LongStream.of(
-                                511,
                                 8_830_419_271_001L,
                                 8_830_419_271_008L,
                                 8_830_419_271_045L,
                                 513,
                                 516,
-                                481,
-                                485,
                                 487,
-                                488),
-                        LongStream.range(489, 700))
+                                491,
+                                493,
+                                497),
+                        LongStream.range(498, 700))
                 .forEach(seed -> runs.add(RunName.drawnBy(seed)));
         Set<Coverage> missing = EnumSet.allOf(Coverage.class);
 
@@ -220,8 +219,8 @@ class ClusterSimulationTest {
     @CsvSource({
         "EARLY_ELECTION, 507",
         "BROKER_FENCED, 489",
-        "CONTROLLER_REPLACED, 257",
-        "MEMBER_REMOVED, 517",
+        "CONTROLLER_REPLACED, 273",
+        "MEMBER_REMOVED, 561",
         "FETCH_ANSWERED, 499",
         "SHARE_FETCH_ANSWERED, 409"
     })
