@@ -37,10 +37,11 @@ import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.jdbc.Sql;
 
 /**
- * Replays each of the {@link Shops} with all faults, and expects its true guarantees. If the JDK has virtual threads, a second run uses
- * them, and has the trials in reverse order. The reports of a test that fails stay in its temporary folder.
+ * Replays each of the {@link Shops} with all faults, and expects its true guarantees. A second run uses virtual threads, and has the
+ * trials in reverse order. The reports of a test that fails stay in its temporary folder.
  */
 @Isolated
+@Tag("long")
 @Timeout(1_800)
 class SameGuaranteesIT {
     private static final Duration PATIENCE = Duration.ofSeconds(9);
@@ -77,7 +78,6 @@ class SameGuaranteesIT {
     static class RecoveryOnBootsScheduler extends OneOrder {}
 
     @Test
-    @Tag("long")
     void jobOnBootsSchedulerFinishesAnOpenOrder() throws IOException {
         assertGuarantees(RecoveryOnBootsScheduler.class, PATIENCE, Map.of("purchase", EXACTLY_ONCE));
     }
@@ -86,7 +86,6 @@ class SameGuaranteesIT {
     static class RecoveryOnOwnScheduler extends OneOrder {}
 
     @Test
-    @Tag("slow")
     void jobOnASchedulerThatIsNoBeanFinishesAnOpenOrder() throws IOException {
         assertGuarantees(RecoveryOnOwnScheduler.class, PATIENCE, Map.of("purchase", EXACTLY_ONCE));
     }
@@ -95,7 +94,6 @@ class SameGuaranteesIT {
     static class WithoutRecovery extends OneOrder {}
 
     @Test
-    @Tag("long")
     void orderThatNoJobFinishesIsChanged() throws IOException {
         assertGuarantees(WithoutRecovery.class, PATIENCE, Map.of("purchase", CHANGED));
     }
@@ -104,7 +102,6 @@ class SameGuaranteesIT {
     static class RetryThatGivesUp extends OneOrder {}
 
     @Test
-    @Tag("long")
     void retryThatGivesUpOnBootsExecutorLoses() throws IOException {
         assertGuarantees(RetryThatGivesUp.class, PATIENCE, Map.of("payment", LOST));
     }
@@ -113,7 +110,6 @@ class SameGuaranteesIT {
     static class DroppingListener extends OneOrder {}
 
     @Test
-    @Tag("long")
     void listenerThatDropsAFailedOrderLoses() throws IOException {
         assertGuarantees(DroppingListener.class, PATIENCE, Map.of("payment", LOST));
     }
@@ -122,7 +118,6 @@ class SameGuaranteesIT {
     static class KeepingListener extends OneOrder {}
 
     @Test
-    @Tag("long")
     void listenerThatKeepsAFailedOrderPaysExactlyOnce() throws IOException {
         assertGuarantees(KeepingListener.class, PATIENCE, Map.of("payment", EXACTLY_ONCE));
     }
@@ -131,7 +126,6 @@ class SameGuaranteesIT {
     static class DefaultHandler extends OneOrder {}
 
     @Test
-    @Tag("slow")
     void defaultErrorHandlerLoses() throws IOException {
         assertGuarantees(DefaultHandler.class, PATIENCE, Map.of("payment", LOST));
     }
@@ -140,7 +134,6 @@ class SameGuaranteesIT {
     static class DeadLetters extends OneOrder {}
 
     @Test
-    @Tag("long")
     void orderInADeadLetterTopicIsNotLost() throws IOException {
         assertGuarantees(DeadLetters.class, PATIENCE, Map.of("payment", DEAD_LETTER, "orders-dlt", DEAD_LETTER));
     }
@@ -150,7 +143,6 @@ class SameGuaranteesIT {
 
     /** The application is right, but no replay lasts until its lock expires. The lock itself keeps changing without input, so it is noise. */
     @Test
-    @Tag("long")
     void relayBehindALockOfTenMinutesIsNotSeenAndItsRowIsNamed() throws IOException {
         List<ShopReplay> runs = assertGuarantees(
                 LockedRelay.class, PATIENCE, Map.of("outbox", NOT_SEEN, "bills", NOT_SEEN, "job_lock", NOT_SEEN));
@@ -168,7 +160,6 @@ class SameGuaranteesIT {
 
     /** A result names a wait that has reached the patience. Here that is so long that no brief wait on a busy machine reaches it. */
     @Test
-    @Tag("long")
     void doubledBalanceBesideAPollerIsChangedWithoutTheWholePatience() throws IOException {
         List<ShopReplay> runs = assertGuarantees(
                 DoubledBalance.class,
