@@ -19,6 +19,9 @@ import org.junit.jupiter.api.Timeout;
 class GuideVerdictIT {
     @Test
     void printsTheFindingOfTheGuide() throws Exception {
+        // Deletes the failed trials of an earlier run, with which this run would begin. The guide shows a first run.
+        String test = GuideVerdictIT.class.getName() + ".printsTheFindingOfTheGuide";
+        Files.deleteIfExists(Path.of("target", "tidemark", test, "verdict-failed.txt"));
         List<String> finding = Files.readAllLines(Path.of("..", "samples", "docs", "first-verdict.md")).stream()
                 .dropWhile(line -> !line.startsWith("1. A record"))
                 .takeWhile(line -> !line.startsWith("```"))
@@ -32,9 +35,7 @@ class GuideVerdictIT {
             assertThatThrownBy(() -> judge(cluster))
                     .satisfies(failure -> assertThat(withoutNumbers(failure.getMessage()))
                             .startsWith("BROKEN: ")
-                            // A second run in one checkout begins with the failed send, and so tries no crash.
-                            .containsPattern(
-                                    "topic bills +LOST +not (finished|tried) +LOST \\(#\\) +not tried +not tried")
+                            .containsPattern("topic bills +LOST +not finished +LOST \\(#\\) +not tried +not tried")
                             .containsIgnoringWhitespaces(finding.toArray(String[]::new)));
         }
         assertThat(finding).isNotEmpty();
